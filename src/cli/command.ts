@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ApplyReport, Plan } from '../core/documents/plan.ts';
+import type { StackSelection } from '../core/documents/stack-selection.ts';
 import type { Gap } from '../core/documents/unchecked-reasons.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
@@ -35,6 +36,7 @@ export interface Watch {
   /** Not called after a bug or a wrong flag. A failure that follows a result replaces it. */
   take(result: CommandResult): void;
   readonly night?: NightWatch | undefined;
+  readonly selection?: StackSelection | undefined;
 }
 
 /** The result or the failure that a command has printed. */

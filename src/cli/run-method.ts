@@ -47,6 +47,7 @@ export function calling<Name extends MethodName>(
       listener: output,
       prompter,
       known: invocation.watch?.night?.known,
+      selection: invocation.watch?.selection,
       findsUnapplied: invocation.flags.unapplied,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);

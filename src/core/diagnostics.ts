@@ -11,6 +11,7 @@ import { POLICIES } from './codes/policies.ts';
 import { PROVIDERS } from './codes/providers.ts';
 import { REFUSALS } from './codes/refusals.ts';
 import { type Hint, hintText, joinHints, mention, mentionAll, rewordWhole, sentence } from './command-hints.ts';
+import type { TipConflict } from './documents/stack-selection.ts';
 import type { UnknownWord } from './documents/terraform-equivalents.ts';
 import { groupBy } from './graph.ts';
 import type { Phrase } from './steps/reason-phrases.ts';
@@ -56,6 +57,10 @@ export interface Diagnostic {
   readonly inPlaybook?: InPlaybook;
   readonly inDigest?: InDigest;
   readonly inReport?: InReport;
+  /** For the comment of a late apply job. */
+  readonly tipConflict?: TipConflict;
+  /** For a step that has moved: the stack that has yet to offer its resource. */
+  readonly formerStack?: string;
 }
 
 /** The resource or step that blocks a step. */

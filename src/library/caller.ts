@@ -3,6 +3,7 @@
 import { type Code, type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
+import type { StackSelection } from '../core/documents/stack-selection.ts';
 import type { KnownFindings } from '../core/news/finding-lifecycle.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
 import type { StepNames } from './run/step-names.ts';
@@ -17,6 +18,8 @@ export interface Caller {
   readonly known?: KnownFindings | undefined;
   /** `drift` also plans each stack. Only a nightly job asks for that. */
   readonly findsUnapplied?: boolean | undefined;
+  /** An apply job's, under `--changed-from`. `apply` then refuses a plan that the later merges have outdated. */
+  readonly selection?: StackSelection | undefined;
   /**
    * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
    * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.

@@ -16,7 +16,7 @@ import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { isAboutReadiness } from '../core/steps/readiness.ts';
 import { placeNames } from '../ownership/place-names.ts';
-import { startPlanning } from '../plan/context.ts';
+import { type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
@@ -25,17 +25,23 @@ import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import { checkApis } from '../plan/missing-apis.ts';
 import { missingPayloads } from '../plan/passes/missing-payloads.ts';
+import type { PlanRun } from '../plan/plan-run.ts';
 import { withPolicyWarnings } from '../plan/policies.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
 import { checkLocally, type Prepared, prunesUndeclared } from '../plan/prepare/prepare.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import { emitSummary, planVerb, refuseUnknownTargets } from './plan.ts';
 
+export interface CheckedApply extends ApplyRequest {
+  /** The caller's reasons to refuse the live plan, before its first write. They go before a stale digest. */
+  readonly objections?: ((planning: Planning, planned: PlanRun) => Promise<readonly Diagnostic[]>) | undefined;
+}
+
 /**
  * `infra apply`, and `adopt` and `destroy` with `--confirm`: locks, plans again, compares digests, and does what was
  * confirmed. Throws DiagnosticError if it can't start; nothing was sent then.
  */
-export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): Promise<ApplyResult> {
+export async function applyPlaybook(ports: EnginePorts, request: CheckedApply): Promise<ApplyResult> {
   requireWritable(ports, request.verb);
   const prepared = await prepareWithReads(ports, request);
   await checkLocally(ports, prepared);
@@ -59,7 +65,7 @@ function stacksToLock(prepared: Prepared): readonly string[] {
   return stacks.length === 0 ? [UNSCOPED] : stacks;
 }
 
-async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: Prepared, journal: Journal) {
+async function applyLocked(ports: EnginePorts, request: CheckedApply, prepared: Prepared, journal: Journal) {
   const { confirm, settings } = request;
   const log = await journal.read();
   const outdated = request.verb === 'destroy' ? [] : changedNeeds(prepared, log.stackRows);
@@ -103,6 +109,8 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     runs.flatMap((run) => (staysOpen(run, ports.clock.now()) ? [] : (run.settlement ?? []))),
   );
 
+  const objections = (await request.objections?.(planning, planned)) ?? [];
+  if (objections.length > 0) return refusal([...objections, ...brokenLeases]);
   if (stale !== null) return refusal([...stale.diagnostics, ...brokenLeases], stale.differences);
   const forbidden = policyErrorsOf(runs);
   if (forbidden.length > 0) return refusal([...forbidden, ...brokenLeases]);

@@ -1,5 +1,6 @@
 // The stacks that a pull request changes, as the jobs of `infra ci` hold them. Paths start at the job's folder.
 import { closureOf, groupBy } from '../graph.ts';
+import type { JsonObject } from '../values/value.ts';
 
 /** How a stack differs between two checkouts. For its entry and the other settings, `path` is infra.yaml. */
 export interface StackDifference {
@@ -10,22 +11,31 @@ export interface StackDifference {
 export type SelectionReason =
   | StackDifference
   | { readonly kind: 'needs'; readonly stack: string }
+  /** No stack needed it before `stack`, so it has yet to publish its outputs. */
+  | { readonly kind: 'first_reader'; readonly stack: string }
   /** `base_fails`: that checkout can't load it. `files_unknown`: another stack's outputs decide which files it reads. */
   | { readonly kind: 'fails' | 'base_fails' | 'files_unknown' };
 
-export interface ComparedStack {
+export interface StackFiles {
   readonly name: string;
+  /** An edit of any of these selects it. So does one of the pipeline's files, which are not listed. */
+  readonly files: readonly string[];
+  /** Its playbooks, files of variables and modules: those of `files` in which a new comment changes no resource. */
+  readonly sources: readonly string[];
+  /** The stacks that need it directly. */
+  readonly neededBy: readonly string[];
+}
+
+export interface ComparedStack extends StackFiles {
   readonly environment: string | null;
+  /** The change gives it another environment, which `--rules-from` admits only from the next pull request on. */
+  readonly isMoving: boolean;
+  /** Another stack's outputs decide which files it reads, so `files` may lack some. */
+  readonly hasUnknownFiles: boolean;
   /** The job would plan it without `--changed-from`. */
   readonly isOfJob: boolean;
   /** Null if it is not selected. */
   readonly reason: SelectionReason | null;
-  /** An edit of any of these selects it. So does one of the pipeline's files, which are not listed. */
-  readonly files: readonly string[];
-  /** Its playbooks, files of variables and own modules: those of `files` in which a new comment changes no resource. */
-  readonly sources: readonly string[];
-  /** The stacks that need it directly. */
-  readonly neededBy: readonly string[];
   /** How it differs in the checkout of `--latest`. Null if it does not, or without that flag. */
   readonly atTip: StackDifference | { readonly kind: 'tip_fails' } | null;
   /**
@@ -37,7 +47,32 @@ export interface ComparedStack {
   readonly isCoveredLater: boolean;
 }
 
+export interface TipStack extends StackFiles {
+  /** A later merge has added or changed it, or a stack that it needs. */
+  readonly isChanged: boolean;
+  /** The outputs that need no cloud. */
+  readonly outputs: JsonObject;
+}
+
+/** The checkout of `--latest`. */
+export interface Tip {
+  /** Absolute. */
+  readonly folder: string;
+  /** The path of infra.yaml in each checkout. */
+  readonly configPath: string;
+  readonly stacks: readonly TipStack[];
+}
+
+/** Why an apply job's live plan of `stack` must not run, now that the tip has later merges. */
+export type TipConflict = { readonly stack: string } & (
+  | { readonly kind: 'declared'; readonly by: string }
+  | { readonly kind: 'gained_reader'; readonly readers: readonly string[] }
+  | { readonly kind: 'file'; readonly path: string }
+);
+
 export interface StackSelection {
+  /** Null without `--latest`, and if its infra.yaml is not valid. */
+  readonly tip: Tip | null;
   /** The lasting stacks of all environments. Needed stacks and earlier environments come first. */
   readonly stacks: readonly ComparedStack[];
   /** The stacks that only the base has, except those of another job's environment. */
@@ -56,7 +91,11 @@ export function isYamlFile(path: string): boolean {
 }
 
 /** The files whose edit selects all the `wanted` stacks, and few others. They are YAML, unless a stack has only JSON. */
-export function filesSelecting({ stacks }: StackSelection, wanted: readonly ComparedStack[]): readonly string[] {
+export function filesSelecting(selection: StackSelection, names: readonly string[]): readonly string[] {
+  // A new pull request starts from the tip.
+  const known = [...selection.stacks, ...(selection.tip?.stacks ?? [])].filter(({ sources }) => sources.length > 0);
+  const byName = new Map(known.map((stack): [string, StackFiles] => [stack.name, stack]));
+  const [stacks, wanted] = [[...byName.values()], names.flatMap((name) => byName.get(name) ?? [])];
   const neededBy = new Map(stacks.map((stack) => [stack.name, stack.neededBy]));
   const reads = stacks.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
   const readers = groupBy(reads, ({ file }) => file);

@@ -49,7 +49,9 @@ export async function apply(given: Call): Promise<ApplyResult> {
     const reviewed = await reviewedPlan(run, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
     if (!hasPlaybook && !(await mayApplyStoredFiles(run))) return { kind: 'declined' };
-    return applyPlan(run, { confirm, reviewed });
+    const { selection } = call;
+    const objections = selection && (await import('./ci/late-job.ts')).objectionsOfTip(run, selection);
+    return applyPlan(run, { confirm, reviewed, objections });
   });
 }
 

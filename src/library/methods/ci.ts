@@ -7,9 +7,10 @@ import type {
   SelectionReason,
   StackDifference,
   StackSelection,
+  TipStack,
 } from '../../core/documents/stack-selection.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
-import { jsonEquals } from '../../core/values/value.ts';
+import { groupBy } from '../../core/graph.ts';
+import { display, isKnown, jsonEquals } from '../../core/values/value.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import { hasSeveralStacks } from '../flags.ts';
@@ -18,7 +19,15 @@ import type { Call } from '../run/call.ts';
 import { openPolicies } from '../run/policies.ts';
 import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
 import { selectedNames } from '../workspace/selected-stack-names.ts';
-import { type Checkout, type FileStates, nullIfExpected, ONLY_LISTED, readCheckout } from './ci/read-checkout.ts';
+import {
+  type Checkout,
+  callIn,
+  firstDifference,
+  nullIfExpected,
+  ONLY_LISTED,
+  readCheckout,
+  type StackReading,
+} from './ci/read-checkout.ts';
 
 interface SelectionRequest {
   /** The folder of `--changed-from`. */
@@ -32,9 +41,7 @@ interface SelectionRequest {
 /** Throws DiagnosticError for a wrong folder, or for a problem of the job's own infra.yaml. */
 export async function selectChanged(given: Call, request: SelectionRequest): Promise<StackSelection> {
   const jobFolder = realPathOf(given.host.cwd);
-  const { rulesFrom } = given.flags;
-  const flags = { ...given.flags, rulesFrom: rulesFrom && resolve(jobFolder, rulesFrom) };
-  const call = { ...given, flags, host: { ...given.host, cwd: jobFolder } };
+  const call = callIn(given, jobFolder);
   const config = await readConfiguration(call);
   const own = new Set(await stacksOfJob(call, config));
   const configPath = exclusiveConfig(jobFolder, config);
@@ -43,8 +50,8 @@ export async function selectChanged(given: Call, request: SelectionRequest): Pro
 
   const shared = { jobFolder, pipelineFiles: request.pipelineFiles };
   const readOther = (cwd: string): Promise<Checkout | null> => {
-    const there = { ...call, host: { ...call.host, cwd }, flags: { ...flags, config: configPath } };
-    return readConfiguration(there)
+    const there = callIn(call, cwd, configPath);
+    return readConfiguration({ ...there, isBeforeChange: cwd === baseFolder })
       .then((found) => readCheckout({ ...shared, call: there, config: found }))
       .catch(nullIfExpected);
   };
@@ -55,7 +62,8 @@ export async function selectChanged(given: Call, request: SelectionRequest): Pro
   // No plan reads the policies of an unselected stack. A broken one would fail its next pull request instead of this one.
   const unselected = stacks.flatMap(({ name, isOfJob, reason }) => (isOfJob && reason === null ? name : []));
   await openPolicies(call, { ...config, rules: config.project }, unselected);
-  return { stacks, removed: removedStacks(base, stacks) };
+  const atTip = tip && tipFolder !== null ? { folder: tipFolder, configPath, stacks: tipStacks(tip, stacks) } : null;
+  return { stacks, removed: removedStacks(base, stacks), tip: atTip };
 }
 
 interface Checkouts {
@@ -70,29 +78,29 @@ function compareStacks(
   { base, change, tip, configPath }: Checkouts,
   own: ReadonlySet<string>,
 ): readonly ComparedStack[] {
-  const edges = [...change.stacks].flatMap(([stack, { needs }]) => needs.map((need) => ({ stack, need })));
-  const users = groupBy(edges, ({ need }) => need);
   const stacks = new Map<string, ComparedStack>();
   const touched = new Set<string>();
-  for (const [name, { environment, needs, files, sources, doubt }] of change.stacks) {
+  for (const [name, reading] of change.stacks) {
+    const { environment, needs, readers, doubt } = reading;
     const needed = needs.flatMap((need) => stacks.get(need) ?? []);
     const changedNeed = needed.find(({ reason }) => reason !== null);
     const failsOnlyIn = (other: Checkout | null) =>
       other === null || (other.stacks.get(name)?.doubt === 'fails' && doubt !== 'fails');
+    const [firstReader] = base?.stacks.get(name)?.readers.length === 0 ? readers : [];
     const reason: SelectionReason | null =
       (base && differenceOf(name, base, change, configPath)) ??
       (failsOnlyIn(base) ? { kind: 'base_fails' } : null) ??
+      (firstReader === undefined ? null : { kind: 'first_reader', stack: firstReader }) ??
       (changedNeed ? { kind: 'needs', stack: changedNeed.name } : doubt && { kind: doubt });
     const later = tip && differenceOf(name, change, tip, configPath);
     if ((reason !== null && 'path' in reason) || needs.some((need) => touched.has(need))) touched.add(name);
     stacks.set(name, {
-      name,
+      ...filesOf(name, reading, change),
       environment,
+      isMoving: reading.settings['environment'] !== environment,
+      hasUnknownFiles: doubt === 'files_unknown',
       isOfJob: own.has(name),
       reason,
-      files: [...files].flatMap(([path, state]) => (state === ONLY_LISTED ? [] : path)),
-      sources,
-      neededBy: users.get(name)?.map(({ stack }) => stack) ?? [],
       atTip: later ?? (failsOnlyIn(tip) ? { kind: 'tip_fails' } : null),
       behindTip: touched.has(name) && tip !== change ? mergedSince(name, { base, tip, configPath }) : null,
       isCoveredLater: later !== null || needed.some(({ isCoveredLater }) => isCoveredLater),
@@ -106,6 +114,22 @@ function mergedSince(stack: string, { base, tip, configPath }: Omit<Checkouts, '
   if (base === null || tip === null || tip.stacks.get(stack)?.doubt === 'fails') return null;
   if (!base.stacks.has(stack) && !tip.stacks.has(stack)) return null;
   return differenceOf(stack, base, { ...tip, pipeline: base.pipeline }, configPath);
+}
+
+function filesOf(name: string, { files, sources, readers }: StackReading, { stacks }: Checkout) {
+  const opened = [...files].flatMap(([path, state]) => (state === ONLY_LISTED ? [] : path));
+  return { name, files: opened, sources, neededBy: readers.filter((reader) => stacks.has(reader)) };
+}
+
+function tipStacks(tip: Checkout, compared: readonly ComparedStack[]): readonly TipStack[] {
+  const unchanged = new Set(compared.flatMap(({ name, isCoveredLater }) => (isCoveredLater ? [] : name)));
+  return [...tip.stacks].map(([name, reading]) => {
+    const known = reading.outputs.filter(
+      ({ value, isSecret, needsSkipped }) => isKnown(value) && !isSecret && !needsSkipped,
+    );
+    const outputs = Object.fromEntries(known.map((output) => [output.name, display(output.value)]));
+    return { ...filesOf(name, reading, tip), isChanged: !unchanged.has(name), outputs };
+  });
 }
 
 /** A stack whose environment is gone, or that had none, may have no job left. So every job names it. */
@@ -166,20 +190,4 @@ function differenceOf(stack: string, from: Checkout, to: Checkout, path: string)
   if (!jsonEquals(before.settings, after.settings)) return { kind: 'settings', path };
   const isWhole = before.doubt !== 'fails' && after.doubt !== 'fails';
   return firstDifference(before.files, after.files, isWhole) ?? firstDifference(from.pipeline, to.pipeline, true);
-}
-
-/** An edited file comes first, because it may be why another is read. A failed load has not come to all its files. */
-function firstDifference(before: FileStates, after: FileStates, isWhole: boolean): StackDifference | null {
-  const first = (kind: StackDifference['kind'], files: FileStates, holds: (path: string) => boolean) => {
-    const [path] = [...files.keys()].filter(holds).sort(compareText);
-    return path === undefined ? null : { kind, path };
-  };
-  const isOpened = (path: string) => ![before, after].some((files) => (files.get(path) ?? ONLY_LISTED) === ONLY_LISTED);
-  const changed = first('changed', after, (path) => isOpened(path) && before.get(path) !== after.get(path));
-  if (changed !== null || !isWhole) return changed;
-  return (
-    first('added', after, (path) => !before.has(path)) ??
-    first('removed', before, (path) => !after.has(path)) ??
-    first('changed', after, (path) => before.get(path) !== after.get(path))
-  );
 }

@@ -63,7 +63,7 @@ export async function loadOtherPlaybooks(
 /** Loads each other stack with its own values: the run's `--set`, `--workload` and guard are not meant for it. */
 export function loadListedStacks(
   call: Call,
-  run: LoadedPlaybook,
+  run: Pick<LoadedPlaybook, 'config' | 'options'>,
   query: ListedStacksQuery,
 ): Promise<readonly ListedStack[]> {
   const named = stackNames(run.config).filter((name) => !isPattern(name));

@@ -2,8 +2,8 @@ import { infra } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { type ApplyReport, hasWork, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
-import type { ApplyRequest, PlanResult } from '../../plan/engine-ports.ts';
-import { applyPlaybook } from '../../verbs/apply.ts';
+import type { PlanResult } from '../../plan/engine-ports.ts';
+import { applyPlaybook, type CheckedApply } from '../../verbs/apply.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks } from '../flags.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
@@ -71,7 +71,7 @@ async function open(given: Call) {
   return { call, loaded: await openSelected(call) };
 }
 
-interface Confirmed {
+interface Confirmed extends Pick<CheckedApply, 'objections'> {
   readonly confirm: string;
   readonly reviewed: (PlanResult & { readonly savedAt?: string }) | null;
 }
@@ -79,7 +79,7 @@ interface Confirmed {
 /** Applies a confirmed plan. Throws MethodFailure if the engine refuses it. */
 export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: PlanCheck): Promise<Applied> {
   const { loaded, host } = run;
-  const request: ApplyRequest = {
+  const request: CheckedApply = {
     ...run.request,
     ...confirmed,
     keepPlan: async (result) => {

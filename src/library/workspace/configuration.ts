@@ -53,15 +53,23 @@ export interface Configuration {
 export interface ConfigurationRequest {
   readonly host: System;
   readonly flags: Flags;
+  /** The checkout is a pull request's base, which that pull request may repair. */
+  readonly isBeforeChange?: boolean;
 }
 
 /** Looks for infra.yaml from the playbook's folder, or else the current one. Throws the problems of both files. */
 export async function readConfiguration(
-  { host, flags }: ConfigurationRequest,
+  { host, flags, isBeforeChange = false }: ConfigurationRequest,
   playbook?: string,
 ): Promise<Configuration> {
   const [project, caller] = await Promise.all([
-    loadProjectConfig({ cwd: host.cwd, playbook: playbook ?? null, override: flags.config, version: VERSION }),
+    loadProjectConfig({
+      cwd: host.cwd,
+      playbook: playbook ?? null,
+      override: flags.config,
+      version: VERSION,
+      isBeforeChange,
+    }),
     loadCallerConfig({ env: host.env, home: host.home, uid: host.uid }),
   ]);
   const notices = [...project.diagnostics, ...caller.diagnostics];
@@ -69,7 +77,8 @@ export async function readConfiguration(
   const { config: rules, diagnostics } =
     flags.rulesFrom === null ? { ...project, diagnostics: [] } : await readRules(host, flags.rulesFrom);
   const own = project.config === rules ? rules : project.config && withEphemeralOf(rules, project.config);
-  const placed = own && rules && own !== rules ? withEnvironmentsOf(rules, own) : { project: own, warnings: [] };
+  const placed =
+    own && rules && own !== rules ? withEnvironmentsOf(rules, own, isBeforeChange) : { project: own, warnings: [] };
   const combined = combine(host, placed.project, caller.config ?? NO_CALLER_CONFIG);
   const config = { ...combined, rules, notices: [...notices, ...diagnostics, ...placed.warnings] };
   return selectStack(config, flags.stack ?? config.stack);
@@ -82,7 +91,12 @@ async function readRules({ cwd }: System, path: string): Promise<ConfigResult<Pr
     const detail = `--rules-from ${path} does not exist, so no policy of infra.yaml holds, and no stack is ephemeral.`;
     return { config: null, diagnostics: [diagnostic('POLICY_UNUSED', detail)] };
   }
-  const rules = await loadProjectConfig({ cwd, playbook: null, override: path });
+  const rules = await loadProjectConfig({ cwd, playbook: null, override: path, isBeforeChange: true });
+  if (rules.config === null && existsSync(full)) {
+    const detail = `The rules of --rules-from ${path} can't be read, so even a pull request that fixes them fails this check.`;
+    const hint = 'fix them in a pull request, and have an administrator merge it without the check';
+    throwErrors([...rules.diagnostics, diagnostic('CONFIG_INVALID', detail, { hint })]);
+  }
   throwErrors(rules.diagnostics);
   return rules;
 }
@@ -104,9 +118,9 @@ function withEphemeralOf(rules: ProjectConfig | null, project: ProjectConfig): P
 }
 
 /** Warns of each stack that the change moves into or out of an environment. Throws DiagnosticError. */
-function withEnvironmentsOf(rules: ProjectConfig, proposed: ProjectConfig) {
+function withEnvironmentsOf(rules: ProjectConfig, proposed: ProjectConfig, isBeforeChange: boolean) {
   const project = { ...proposed, ...layoutUnder(rules, proposed) };
-  const cycle = cycleIn(project);
+  const cycle = isBeforeChange ? null : cycleIn(project);
   if (cycle !== null) {
     const hint = 'change the environments in one pull request, and the needs in the next';
     throw failure('CONFIG_INVALID', `With the environments of --rules-from: ${cycle.detail}`, hint);

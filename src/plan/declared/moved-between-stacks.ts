@@ -103,7 +103,7 @@ export async function awaitedOffer(context: Planning, run: DecidedStep): Promise
   const hint = advice`${lead} ${quoteArgument(first.stack)} with --prune, which offers it to this stack, and plan again. Or move it in one plan: ${both}`;
   return {
     hold: { reason: 'retained', why: phrase('awaits_offer', first.stack) },
-    warning: diagnostic('STEP_MOVED', detail, { hint, severity: 'warning' }),
+    warning: diagnostic('STEP_MOVED', detail, { hint, severity: 'warning', formerStack: first.stack }),
   };
 }
 

@@ -9,7 +9,7 @@ import { mappingOf, optional, required, valueType } from '../yaml/key-table.ts';
 import { checkKeys } from '../yaml/parse-with-schema.ts';
 import { child, childrenOf, filled, type MapNode, mapNode } from '../yaml/tree.ts';
 import { type ConfigFile, someText } from './config-file.ts';
-import { cyclesOfStacks, entryOfStack, GLOBS, isPattern, type StackSettings } from './stacks.ts';
+import { checkNeeds, cyclesOfStacks, entryOfStack, GLOBS, isPattern, type StackSettings } from './stacks.ts';
 
 /** One entry of `environments`. Paths are patterns, relative to the folder of infra.yaml. */
 export interface Environment {
@@ -101,6 +101,8 @@ export function layoutUnder(rules: StackLayout, proposed: StackLayout): StackLay
     environments.set(name, {
       ...environment,
       patterns: (before ?? environment).patterns,
+      // `rules` may name an environment that neither file has.
+      after: environment.after.filter((one) => rules.environments.has(one) || proposed.environments.has(one)),
       stacks: [...[...places].flatMap(([key, place]) => (place === name ? key : [])), ...dropped],
       // These paths start at the pull request's folder. The policies that hold are read from `rules` itself.
       policies: proposed.environments.get(name)?.policies ?? [],
@@ -125,12 +127,18 @@ export function readLayout(file: ConfigFile<unknown>, stacks: StackLayout['stack
     if (map !== null) environments.set(name, readEnvironment(file, name, map, stacks));
   }
   const layout = layoutOf(stacks, environments);
-  for (const environment of environments.values()) {
-    checkStacks(file, layout, environment);
+  for (const environment of environments.values()) checkOverlaps(file, layout, environment);
+  return layout;
+}
+
+/** The checks between entries. Two merges that each pass them may fail them together. */
+export function checkLinks(file: ConfigFile<unknown>, layout: StackLayout, own: StackLayout['stacks']): void {
+  checkNeeds(file, own);
+  for (const environment of layout.environments.values()) {
+    checkPatterns(file, layout, environment);
     checkAfter(file, layout, environment);
   }
   if (!file.findings.failed) checkOrder(file, layout);
-  return layout;
 }
 
 function readEnvironment(file: ConfigFile<unknown>, name: string, map: MapNode, stacks: StackLayout['stacks']) {
@@ -160,8 +168,7 @@ function placeIn({ root }: ConfigFile<unknown>, name: string, key: string, index
   return (list && childrenOf(list)[index]?.[1]) ?? list;
 }
 
-function checkStacks(file: ConfigFile<unknown>, { stacks, environments }: StackLayout, environment: Environment): void {
-  const { name, patterns } = environment;
+function checkPatterns(file: ConfigFile<unknown>, { stacks }: StackLayout, { name, patterns }: Environment): void {
   const lasting = [...stacks].flatMap(([key, { isEphemeral }]) => (isPattern(key) || isEphemeral ? [] : key));
   for (const [index, pattern] of patterns.entries()) {
     const place = placeIn(file, name, 'stacks', index);
@@ -170,6 +177,17 @@ function checkStacks(file: ConfigFile<unknown>, { stacks, environments }: StackL
       const known = lasting.length > 0 ? `you can list ${shortList(lasting)}` : 'list it under stacks: too';
       file.findings.add('CONFIG_INVALID', detail, place, { hint: didYouMean(pattern, lasting) ?? known });
     }
+  }
+}
+
+function checkOverlaps(
+  file: ConfigFile<unknown>,
+  { stacks, environments }: StackLayout,
+  environment: Environment,
+): void {
+  const { name, patterns } = environment;
+  for (const [index, pattern] of patterns.entries()) {
+    const place = placeIn(file, name, 'stacks', index);
     for (const stack of environment.stacks.filter((key) => matchesName(pattern, key))) {
       const first = environmentOf({ stacks, environments }, stack)?.name;
       const hint = 'a stack is in at most one environment, so narrow one of the two lists';

@@ -14,7 +14,7 @@ import { MAPPING } from '../syntax/value-types.ts';
 import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
-import { ENVIRONMENTS, readLayout, type StackLayout } from './environments.ts';
+import { checkLinks, ENVIRONMENTS, readLayout, type StackLayout } from './environments.ts';
 import { entryOfStack, GLOBS, readStacks, STACKS, SWITCH } from './stacks.ts';
 
 export const CONFIG_NAME = 'infra.yaml';
@@ -71,6 +71,8 @@ export interface ProjectConfigRequest {
   readonly override: string | null;
   /** The running release, which `requires` must admit. Without it, that key is not checked. */
   readonly version?: string;
+  /** It is the file that a pull request changes, and perhaps repairs. So its entries need not fit each other. */
+  readonly isBeforeChange?: boolean;
 }
 
 /** Reads infra.yaml from beside the playbook or above it, up to the repository's root. No config if there is none. */
@@ -81,7 +83,7 @@ export async function loadProjectConfig(request: ProjectConfigRequest): Promise<
   if (path === null) return { config: null, diagnostics: [] };
   try {
     if (override === null) await requireSameOwner(path, request);
-    return await parseProjectConfig(path, (await readTextFile(path)).text, request.version);
+    return await parseProjectConfig(path, (await readTextFile(path)).text, request);
   } catch (error) {
     return unreadableConfig(error);
   }
@@ -149,14 +151,16 @@ export const REFUSED_DEFAULTS = ['auth', 'endpoint'];
 export async function parseProjectConfig(
   path: string,
   text: string,
-  version?: string,
+  { version, isBeforeChange }: Pick<ProjectConfigRequest, 'version' | 'isBeforeChange'> = {},
 ): Promise<ConfigResult<ProjectConfig>> {
   const file = new ConfigFile(CONFIG_NAME, PROJECT_KEYS, path, text);
   const range = child(file.root, 'requires');
   // Another release's keys would only hide the cause, so this error stands alone.
   const refusal = range && version ? await (await import('./requires.ts')).whyOtherRelease(range, version) : [];
   if (refusal.length > 0) return { config: null, diagnostics: refusal };
-  const [stack, layout] = [file.setting('stack'), readLayout(file, readStacks(file))];
+  const [stack, stacks] = [file.setting('stack'), readStacks(file)];
+  const layout = readLayout(file, stacks);
+  if (!isBeforeChange) checkLinks(file, layout, stacks);
   if (stack !== null) warnOfUnlistedStack(file, stack, layout);
   const ignore = readIgnores(file);
   return file.result({

@@ -114,7 +114,6 @@ export function readStacks(file: ConfigFile<unknown>): ReadonlyMap<string, Stack
     const map = file.map(filled(entry.value) ?? mapNode([], entry), `stacks.${name}`);
     if (map !== null) stacks.set(name, readStack(file, `stacks.${name}`, map));
   }
-  checkNeeds(file, stacks);
   return stacks;
 }
 
@@ -136,7 +135,7 @@ function readNeeds({ findings }: ConfigFile<unknown>, what: string, node: TreeNo
   return needs;
 }
 
-function checkNeeds({ root, findings }: ConfigFile<unknown>, stacks: ReadonlyMap<string, StackSettings>): void {
+export function checkNeeds({ root, findings }: ConfigFile<unknown>, stacks: ReadonlyMap<string, StackSettings>): void {
   const needsOf = (name: string) => writtenNeeds(filled(root, 'stacks', name, 'needs'));
   for (const name of stacks.keys())
     for (const { stack, node } of needsOf(name)) {

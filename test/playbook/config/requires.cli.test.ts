@@ -22,6 +22,6 @@ test.each([
   ['0.7', ['CONFIG_INVALID']],
   ['newest', ['CONFIG_INVALID']],
 ])('release 0.7.2 and requires: %s', async (range, codes) => {
-  const { diagnostics } = await parseProjectConfig('/repo/infra.yaml', `requires: ${range}\n`, '0.7.2');
+  const { diagnostics } = await parseProjectConfig('/repo/infra.yaml', `requires: ${range}\n`, { version: '0.7.2' });
   expect(diagnostics.map(({ code }) => code)).toEqual(codes);
 });

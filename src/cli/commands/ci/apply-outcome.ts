@@ -6,6 +6,7 @@ import {
   filesSelecting,
   isYamlFile,
   selectedForJob,
+  type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
 import { closureOf } from '../../../core/graph.ts';
 import { publishOutcome } from '../../../forge/apply-comment.ts';
@@ -28,11 +29,13 @@ export interface JobEnd {
   readonly codes: readonly string[];
   /** Null if the job ended before its apply could write. */
   readonly report: ApplyReport | null;
+  readonly tipConflicts?: readonly TipConflict[];
 }
 
 export function endOfReport(exit: ExitCode, result: VerbResult): JobEnd {
   const errors = diagnosticsIn(result).filter(isError);
-  return { exit, codes: errors.map((one) => one.code), report: appliedIn(result) };
+  const tipConflicts = errors.flatMap(({ tipConflict }) => tipConflict ?? []);
+  return { exit, codes: errors.map((one) => one.code), report: appliedIn(result), tipConflicts };
 }
 
 export function endOfError(error: unknown): JobEnd {
@@ -60,7 +63,9 @@ export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
   if (number !== null) job.runner.say(`The outcome is in a comment on pull request ${number}.`);
   // Without a comment, as after a direct push, nothing else says that just any pull request would apply nothing.
   const files =
-    number === null && around && job.selection ? filesSelecting(job.selection, unappliedStacks(job, around)) : [];
+    number === null && around && job.selection
+      ? filesSelecting(job.selection, namesOf(unappliedStacks(job, around)))
+      : [];
   if (files.length > 0) job.runner.say(`A new pull request must touch ${escapeText(files.join(', '))}.`);
 }
 
@@ -70,6 +75,11 @@ interface Surroundings {
   /** The jobs that don't start unless this one succeeds. */
   readonly waiting: readonly JobGroup[];
   readonly playbook: string | undefined;
+}
+
+/** The stacks whose jobs don't start unless this one succeeds. */
+export async function waitingStacks(job: Job): Promise<readonly string[]> {
+  return (await surroundingsOf(job)).waiting.flatMap(({ stacks }) => stacks);
 }
 
 /** Only the job's own flags are known if infra.yaml is what has failed. */
@@ -162,18 +172,52 @@ function canRunAgain({ exit, codes, report }: JobEnd): boolean {
 
 function wayOn(job: Job, end: JobEnd, around: Surroundings): string {
   const unapplied = unappliedStacks(job, around);
-  const isLate = end.codes.includes('DIGEST_STALE') && unapplied.some((one) => one.isOfJob && one.isCoveredLater);
-  if (isLate) {
-    const left = unapplied.filter(({ isCoveredLater }) => !isCoveredLater);
+  const { tipConflicts = [], report } = end;
+  const covered = coveredLater(job, unapplied, tipConflicts);
+  const left = namesOf(unapplied).filter((name) => !covered.has(name));
+  const outdated = tipConflicts.filter((conflict) => conflict.kind !== 'file');
+  if (outdated.length > 0) {
+    const involved = outdated.flatMap((one) => (one.kind === 'declared' ? [one.stack, one.by] : one.stack));
+    const request = newPullRequest(job, [...involved, ...left], around);
+    return `${outdated.map(conflictText).join(' ')} So this job wrote nothing. To go on, ${request}`;
+  }
+  if (end.codes.includes('DIGEST_STALE') && unapplied.some(({ name, isOfJob }) => isOfJob && covered.has(name))) {
     const lead =
       'A later merge has changed these stacks again, so this job wrote nothing. Approve the job of that merge.';
-    if (left.length === 0) return lead;
-    return `${lead} No later merge covers ${codeList(left.map(({ name }) => name))}: ${newPullRequest(job, left, around)}`;
+    return left.length === 0
+      ? lead
+      : `${lead} No later merge covers ${codeList(left)}: ${newPullRequest(job, left, around)}`;
   }
-  const request = newPullRequest(job, unapplied, around);
+  // A moved step stays held until its former stack is applied too.
+  const former = report?.steps.flatMap(({ diagnostics }) => diagnostics.flatMap((one) => one.formerStack ?? [])) ?? [];
+  const request = newPullRequest(job, [...namesOf(unapplied), ...former], around);
   return canRunAgain(end)
     ? `Fix the cause, and run the job again. If the fix changes the plan, ${request}`
     : `To go on, fix any cause that the log names, and ${request}`;
+}
+
+/**
+ * The stacks that the job may leave to a later merge. That merge's job may have run already, so it does not cover a
+ * reader of a stack that an earlier job of this merge has applied.
+ */
+function coveredLater({ selection }: Job, unapplied: readonly ComparedStack[], conflicts: readonly TipConflict[]) {
+  const applied = selection?.stacks.filter((one) => one.reason !== null && !unapplied.includes(one)) ?? [];
+  const readers = applied.flatMap((one) => (one.isCoveredLater || one.hasUnknownFiles ? [] : one.neededBy));
+  return new Set([
+    ...unapplied.flatMap(({ name, isCoveredLater }) => (isCoveredLater && !readers.includes(name) ? name : [])),
+    ...conflicts.flatMap(({ kind, stack }) => (kind === 'file' ? stack : [])),
+  ]);
+}
+
+function conflictText(conflict: Exclude<TipConflict, { kind: 'file' }>): string {
+  const stack = code(conflict.stack);
+  if (conflict.kind === 'declared')
+    return `The plan of ${stack} removes a resource or a grant that a later merge may have moved to ${code(conflict.by)}.`;
+  return `The plan changes the outputs of ${stack}, and a later merge has added to its readers: ${codeList(conflict.readers)}.`;
+}
+
+function namesOf(stacks: readonly ComparedStack[]): readonly string[] {
+  return stacks.map(({ name }) => name);
 }
 
 /** The selected stacks of this job, and of the jobs that are skipped after it. */
@@ -184,12 +228,12 @@ function unappliedStacks({ selection }: Job, { waiting }: Surroundings): readonl
   );
 }
 
-function newPullRequest(job: Job, stacks: readonly ComparedStack[], { playbook }: Surroundings): string {
+function newPullRequest(job: Job, stacks: readonly string[], { playbook }: Surroundings): string {
   const lead = 'open a new pull request';
   const files = job.selection === undefined ? [playbook ?? []].flat() : filesSelecting(job.selection, stacks);
   // The selection has failed, or has found nothing.
   if (job.command.flags.changedFrom !== null && (job.selection === undefined || files.length === 0))
-    return `${lead} that touches the same files as this one.`;
+    return `${lead} that touches the same files as this one. In place of infra.yaml, touch a playbook of each stack that its plans have selected.`;
   if (files.length === 0) return `${lead}.`;
   const line = files.every(isYamlFile) ? 'comment' : 'blank';
   const list = files.map((file) => `- ${code(file)}`).join('\n');

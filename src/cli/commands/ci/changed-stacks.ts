@@ -1,6 +1,11 @@
 // `--changed-from` and `--latest`: a job plans and applies only the stacks that its pull request changes.
 import { failure } from '../../../core/diagnostics.ts';
-import { type SelectionReason, type StackSelection, selectedForJob } from '../../../core/documents/stack-selection.ts';
+import {
+  filesSelecting,
+  type SelectionReason,
+  type StackSelection,
+  selectedForJob,
+} from '../../../core/documents/stack-selection.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type EnvVars, sha256Hex } from '../../../core/values/value.ts';
 import { SILENT_LISTENER } from '../../../library/caller.ts';
@@ -95,7 +100,7 @@ export function requireAppliable({ selection }: Job, digest: string): void {
 /** The paragraphs that go above the plan's `markdown`. A list that does not fit beside it is cut. */
 export function selectionNotices({ selection }: Job, markdown: string): readonly string[] {
   if (selection === undefined) return [];
-  const warnings = removedLines(selection, code).map((line) => `**${line}**`);
+  const warnings = [...removedLines(selection, code), ...movedLines(selection, code)].map((line) => `**${line}**`);
   let room = COMMENT_ROOM - markdown.length - warnings.join().length;
   const all = reasonLines(selection, code);
   const shown = all.filter(({ length }) => {
@@ -109,7 +114,12 @@ export function selectionNotices({ selection }: Job, markdown: string): readonly
 
 function logLines(selection: StackSelection): readonly string[] {
   const selected = reasonLines(selection, escapeText).map((line) => `Selected ${line}`);
-  return [...removedLines(selection, escapeText), ...selected, ...uncheckedLines(selection)];
+  return [
+    ...removedLines(selection, escapeText),
+    ...movedLines(selection, escapeText),
+    ...selected,
+    ...uncheckedLines(selection),
+  ];
 }
 
 type Quote = (text: string) => string;
@@ -120,6 +130,16 @@ function removedLines({ removed }: StackSelection, quote: Quote): readonly strin
   const more = removed.length > MOST_REMOVED ? ` and ${removed.length - MOST_REMOVED} more` : '';
   const [noun, owner] = removed.length === 1 ? ['stack', 'it owns'] : ['stacks', 'they own'];
   return [`This change removes the ${noun} ${names}${more} from infra.yaml. Whatever ${owner} stays, unwatched.`];
+}
+
+/** No later merge would select the stack, so nothing would apply its new environment's variables. */
+function movedLines(selection: StackSelection, quote: Quote): readonly string[] {
+  const names = selectedForJob(selection).flatMap(({ name, isMoving }) => (isMoving ? name : []));
+  if (names.length === 0) return [];
+  const [stacks, files] = [names, filesSelecting(selection, names)].map((all) => all.map(quote).join(', '));
+  return [
+    `This merge does not apply the new environment's settings to ${stacks}. After it, open a pull request that touches ${files}.`,
+  ];
 }
 
 function uncheckedLines({ stacks }: StackSelection): readonly string[] {
@@ -148,6 +168,8 @@ function reasonWords(reason: SelectionReason, quote: Quote): string {
       return `new in ${quote(reason.path)}`;
     case 'needs':
       return `the needed stack ${quote(reason.stack)} is selected`;
+    case 'first_reader':
+      return `${quote(reason.stack)} is the first stack that needs it`;
     case 'fails':
       return 'failed to load offline';
     case 'base_fails':

@@ -23,12 +23,12 @@ export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
   /** It names the comment and the issue. */
   readonly name: string;
   readonly command: JobCommand;
+  /** Set under `--changed-from`. The command then names only the selected stacks. */
+  readonly selection?: StackSelection;
 }
 
 export interface Job extends JobRequest {
   readonly forge: Forge;
-  /** Set under `--changed-from`. The command then names only the selected stacks. */
-  readonly selection?: StackSelection;
   /** The reviewed digest, once an apply job has read it. */
   readonly digest?: string;
 }

@@ -1,9 +1,10 @@
 import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
+import type { PlanStep } from '../../../core/documents/plan.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { count, escapeText } from '../../../views/text.ts';
-import { endOfError, endOfReport, type JobEnd, tellOutcome } from './apply-outcome.ts';
+import { endOfError, endOfReport, type JobEnd, tellOutcome, waitingStacks } from './apply-outcome.ts';
 import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
 import { clockOf, confirming, type Job } from './job-flags.ts';
@@ -78,17 +79,36 @@ async function applyReviewed(job: Job, digest: string): Promise<JobEnd> {
   const deferred = deferredIn(result);
   if (deferred.length > 0)
     job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);
-  return endOfReport(code === EXIT.pending && deferred.length === 0 ? exitOfHeldApply(job, result) : code, result);
+  return endOfReport(
+    code === EXIT.pending && deferred.length === 0 ? await exitOfHeldApply(job, result) : code,
+    result,
+  );
 }
 
-/** A prune may be held for months, and a failed job would keep every later environment from being applied. */
-function exitOfHeldApply({ runner }: Job, result: VerbResult): ExitCode {
-  const held = (appliedIn(result)?.steps ?? [])
-    .filter(({ outcome, change }) => outcome === 'held' && change !== 'read')
-    .map(({ address }) => address);
+/**
+ * A failed job keeps every later environment from being applied. But a prune may be held for months, and a moved step
+ * may wait for the offer of just such an environment.
+ */
+async function exitOfHeldApply(job: Job, result: VerbResult): Promise<ExitCode> {
+  const held = (appliedIn(result)?.steps ?? []).filter(
+    ({ outcome, change }) => outcome === 'held' && change !== 'read',
+  );
   // Only the removal of something undeclared has a URN as its address.
-  if (!held.every(isUrn)) return EXIT.pending;
-  runner.say(`Held, and not removed: ${escapeText(shortList(held))}. All other steps are applied, so the job passes.`);
+  const [prunes, declared] = [
+    held.filter(({ address }) => isUrn(address)),
+    held.filter(({ address }) => !isUrn(address)),
+  ];
+  const waiting = declared.length === 0 ? [] : await waitingStacks(job);
+  const awaitsLaterJob = ({ diagnostics }: PlanStep) =>
+    diagnostics.some((one) => waiting.includes(one.formerStack ?? ''));
+  if (!declared.every(awaitsLaterJob)) return EXIT.pending;
+  const listOf = (steps: readonly PlanStep[]) => escapeText(shortList(steps.map(({ address }) => address)));
+  if (declared.length > 0)
+    job.runner.say(
+      `Not moved yet: ${listOf(declared)}. Once a later job has applied the old stack, a second pull request finishes the move.`,
+    );
+  if (prunes.length > 0 || declared.length === 0)
+    job.runner.say(`Held, and not removed: ${listOf(prunes)}. All other steps are applied, so the job passes.`);
   return EXIT.done;
 }
 

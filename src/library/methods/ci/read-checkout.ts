@@ -2,6 +2,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { DiagnosticError } from '../../../core/diagnostics.ts';
+import type { StackDifference } from '../../../core/documents/stack-selection.ts';
+import { compareText } from '../../../core/graph.ts';
+import type { StackRow } from '../../../core/log/stack-rows.ts';
 import { uncheckedIn } from '../../../core/steps/needed-outputs.ts';
 import type { Output } from '../../../core/steps/step.ts';
 import { matchesName } from '../../../core/text/pattern.ts';
@@ -19,7 +22,7 @@ import { skippedLog } from '../../../eventlog/stand-in-logs.ts';
 import { checkLocally, prepare } from '../../../plan/prepare/prepare.ts';
 import { ConfigFile } from '../../../playbook/config/config-file.ts';
 import { CONFIG_NAME, PROJECT_KEYS } from '../../../playbook/config/project.ts';
-import { orderOfStacks } from '../../../playbook/config/stacks.ts';
+import { orderOfStacks, pipelineStacks, stacksNeeding } from '../../../playbook/config/stacks.ts';
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../../playbook/files/globs.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
@@ -43,6 +46,8 @@ export const ONLY_LISTED = 'listed';
 export interface StackReading {
   readonly environment: string | null;
   readonly needs: readonly string[];
+  /** The names and patterns of the stacks that need it, previews included. */
+  readonly readers: readonly string[];
   /** The values of infra.yaml that can change its resources. */
   readonly settings: ValueObject;
   /** After a failure, only those that were read until then. */
@@ -64,20 +69,31 @@ export interface CheckoutRequest {
   readonly config: Configuration;
   /** The job's own checkout. */
   readonly jobFolder: string;
-  readonly pipelineFiles: readonly string[];
+  /** The published outputs. Without them, a stack gets the outputs that its needs give offline. */
+  readonly stackRows?: readonly StackRow[];
 }
 
 const LOCK_FILES = ['package-lock.json', 'npm-shrinkwrap.json', 'yarn.lock', 'pnpm-lock.yaml'];
 const FILE_INPUT = /\b(?:(?:\w+_)?file|archive|source_path)["']?\s*:/;
 const OWNER_EXECUTES = 0o100;
 
-export async function readCheckout(request: CheckoutRequest): Promise<Checkout> {
+/** The call as it would be in that checkout. `--rules-from` still means the job's file. */
+export function callIn(call: Call, cwd: string, config = call.flags.config): Call {
+  const rulesFrom = call.flags.rulesFrom && resolve(realPathOf(call.host.cwd), call.flags.rulesFrom);
+  return { ...call, host: { ...call.host, cwd }, flags: { ...call.flags, rulesFrom, config } };
+}
+
+export async function readCheckout(
+  request: CheckoutRequest & { readonly pipelineFiles: readonly string[] },
+): Promise<Checkout> {
   const { file, project } = request.config;
   const stacks = new Map<string, StackReading>();
   if (file !== null && project !== null) {
     const { root } = new ConfigFile(CONFIG_NAME, PROJECT_KEYS, file, (await readTextFile(file)).text);
     const written = objectOf(root && literalValue(root));
-    for (const name of orderOfStacks(project.stacks))
+    const ordered = orderOfStacks(project.stacks);
+    // The stacks of a base may need each other in a cycle.
+    for (const name of ordered.length > 0 ? ordered : pipelineStacks(project.stacks, ''))
       stacks.set(name, { settings: settingsOf(written, name), ...(await readStack(request, name, stacks)) });
   }
   const pipeline = new Recording(request);
@@ -99,12 +115,13 @@ function settingsOf(written: JsonObject, stack: string): ValueObject {
   };
 }
 
-async function readStack(request: CheckoutRequest, stack: string, earlier: Checkout['stacks']) {
+export async function readStack(request: CheckoutRequest, stack: string, earlier: Checkout['stacks'] = new Map()) {
   // As `validate` loads it: without a cloud, a log or a secret.
   const flags = { ...request.call.flags, stack, offline: true, emulator: false };
   const call: Call = { ...request.call, command: 'validate', flags, standInLog: skippedLog('', 'validate') };
   const config = selectStack(request.config, stack);
-  const needed = await foreseenNeeds(config, { stackRows: [] }, async (need) => earlier.get(need)?.outputs ?? []);
+  const { stackRows = [] } = request;
+  const needed = await foreseenNeeds(config, { stackRows }, async (need) => earlier.get(need)?.outputs ?? []);
   const recording = new Recording(request);
   let sources: readonly string[] = [];
   const load = async () => {
@@ -130,6 +147,7 @@ async function readStack(request: CheckoutRequest, stack: string, earlier: Check
   return {
     environment,
     needs: [...new Set(needs.values())],
+    readers: stacksNeeding(config.project?.stacks ?? new Map(), stack),
     files: recording.files,
     sources,
     doubt,
@@ -145,6 +163,22 @@ function ownModules({ fullSource }: LoadedPlaybook, root: string): readonly stri
   );
   const inCheckout = [...new Set(paths)].filter((path) => isInside(path, root)).map((path) => relative(root, path));
   return inCheckout.filter((path) => !isInstalled(path)).map(withSlashes);
+}
+
+/** An edited file comes first, because it may be why another is read. A failed load has not come to all its files. */
+export function firstDifference(before: FileStates, after: FileStates, isWhole: boolean): StackDifference | null {
+  const first = (kind: StackDifference['kind'], files: FileStates, holds: (path: string) => boolean) => {
+    const [path] = [...files.keys()].filter(holds).sort(compareText);
+    return path === undefined ? null : { kind, path };
+  };
+  const isOpened = (path: string) => ![before, after].some((files) => (files.get(path) ?? ONLY_LISTED) === ONLY_LISTED);
+  const changed = first('changed', after, (path) => isOpened(path) && before.get(path) !== after.get(path));
+  if (changed !== null || !isWhole) return changed;
+  return (
+    first('added', after, (path) => !before.has(path)) ??
+    first('removed', before, (path) => !after.has(path)) ??
+    first('changed', after, (path) => before.get(path) !== after.get(path))
+  );
 }
 
 /** Rethrows a bug. */
@@ -180,7 +214,7 @@ function mayReadMore({ playbook, fullSource }: LoadedPlaybook): boolean {
   return [...owners, ...data, ...fullSource.workloads].some(({ text }) => FILE_INPUT.test(text ?? ''));
 }
 
-class Recording implements ReadRecorder {
+export class Recording implements ReadRecorder {
   readonly files = new Map<string, string>();
   /** They stand for the versions of the packages, which only the job's checkout has. */
   readonly lockFiles = new Set<string>();

@@ -268,3 +268,46 @@ test('no path or link can put markup or a mention into the comment', async () =>
   expect(filesIn(comment)).toHaveLength(1);
   expect(comment).not.toMatch(/@|<b>|\]\(|#1\b|`#/);
 });
+
+const MOVED = '  - { step: moved, action: google.pubsub.topics.ensure, input: { name: refunds } }\n';
+const WITH_CORE = CONFIG.replace('dev-cart: { playbooks: [cart.yaml]', 'dev-core: { playbooks: [core.yaml]');
+
+test('a step that waits for the offer of an unselected stack has the files of both stacks in the comment', async () => {
+  const { write, checkOut, job, merged, outcomes } = await openJobs({
+    'infra.yaml': WITH_CORE,
+    'core.yaml': playbook('core'),
+    'cart.yaml': playbook('cart', MOVED),
+  });
+  write('cart.yaml', playbook('cart'));
+  for (const folder of ['.infra-base', '.infra-rules']) checkOut(folder);
+  write('pay.yaml', playbook('pay', MOVED));
+  expect((await job('prod', await merged())).code).toBe(2);
+  expect(filesIn(outcomes()[0])).toEqual(['pay.yaml', 'cart.yaml']);
+});
+
+test('a step that moves to an earlier environment does not stop the job that must offer it', async () => {
+  const { write, job, merged, writes } = await openJobs({
+    'infra.yaml': WITH_CORE,
+    'core.yaml': playbook('core'),
+    'pay.yaml': playbook('pay', MOVED),
+  });
+  write('pay.yaml', playbook('pay'));
+  write('core.yaml', playbook('core', MOVED));
+  const merge = await merged();
+  expect(await job('dev', merge)).toMatchObject({ code: 0, output: expect.stringContaining('Not moved yet') });
+  expect(await job('prod', merge)).toMatchObject({ code: 0 });
+  expect(writes()).toEqual([]);
+});
+
+test("a later merge does not cover the reader of a stack that this merge's earlier job has applied", async () => {
+  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs({
+    'infra.yaml': WITH_CORE.replace('[pay.yaml]', '[pay.yaml], needs: [dev-core]'),
+    'core.yaml': playbook('core'),
+  });
+  release('core.yaml');
+  const merge = await merged();
+  checkOut('.infra-latest');
+  edit(cwd, '.infra-latest/pay.yaml', 'v1', 'v3');
+  expect((await job('prod', { ...merge, latest: true })).code).toBe(5);
+  expect(filesIn(outcomes()[0])).toEqual(['pay.yaml']);
+});

@@ -144,6 +144,16 @@ test('the comment warns of a removed stack, and the check passes', async () => {
   expect(cloud.requests).toEqual([]);
 });
 
+test('the comment names the file that brings a stack into its new environment', async () => {
+  const config = CONFIG.replace('["prod-*"]', '[prod-cart, prod-pay]');
+  const { write, plan, comment } = await openCompany({ 'infra.yaml': config });
+  write('infra.yaml', config.replace(', prod-pay]', ']').replace('"dev-*"', '"dev-*", prod-pay'));
+  expect(await plan()).toMatchObject({ code: 0 });
+  expect(comment()).toContain(
+    'to <code>prod-pay</code>. After it, open a pull request that touches <code>pay.yaml</code>.',
+  );
+});
+
 test("a file's name brings no markup, mention or command into the comment or the log", async () => {
   const pay = playbook('pay', 'filesets: { names: { folder: names } }\n');
   const { write, ci, comment } = await openCompany({ 'pay.yaml': pay, 'names/one': '' });

@@ -464,3 +464,38 @@ test("a removed stack belongs to its environment's job, or else to every job", a
   expect(await removedFor('prod')).toEqual(['prod-pay', 'sandbox']);
   expect(await removedFor('dev')).toEqual(['sandbox']);
 });
+
+test("a stack's first reader selects it, even a preview, and a second reader does not", async () => {
+  const cwd = repository(TEAMS);
+  edit(cwd, 'infra.yaml', 'ephemeral: true', 'ephemeral: true, needs: [dev-pay, org]');
+  expect(await reasons(cwd)).toEqual({ 'dev-pay': 'first_reader pr-*' });
+});
+
+describe('a pull request repairs what two merges have broken', () => {
+  const rules = { rulesFrom: '.infra-base/infra.yaml' };
+
+  test.each([
+    ['a need of a removed stack', PROD_PAY, `${PROD_PAY}, needs: [gone]`, ['prod-pay']],
+    ['a cycle of needs', '[org.yaml]', '[org.yaml], needs: [dev-net]', ['dev-net', 'org', 'prod-cart']],
+    ['an after of a removed environment', 'after: [dev]', 'after: [dev, gone]', []],
+    ['a cycle of environments', '["dev-*"]', '["dev-*"], after: [prod]', []],
+    ['an environment without a stack', 'environments:', 'environments:\n  old: { stacks: [old], after: [gone] }', []],
+  ])('%s', async (_, from, to, expected) => {
+    const cwd = repository(TEAMS);
+    edit(cwd, '.infra-base/infra.yaml', from, to);
+    expect(Object.keys(await reasons(cwd, rules)).sort()).toEqual(expected);
+    // Its own infra.yaml gets all the checks.
+    edit(cwd, 'infra.yaml', from, to);
+    await expect(select(cwd, rules)).rejects.toThrow();
+  });
+
+  test.each(['stacks: [', 'exempt: 5'])('but rules such as "%s" need an administrator', async (text) => {
+    const cwd = repository(TEAMS);
+    write(cwd, { '.infra-base/infra.yaml': text });
+    await expect(select(cwd, rules)).rejects.toMatchObject({
+      diagnostics: expect.arrayContaining([
+        expect.objectContaining({ hint: expect.stringContaining('administrator') }),
+      ]),
+    });
+  });
+});
