@@ -104,7 +104,7 @@ export class FakeForge {
       const url = new URL(request.url ?? '', this.url);
       const token = url.pathname === '/id' ? ID_REQUEST_TOKEN : FORGE_TOKEN;
       const isKnown = request.headers.authorization === `Bearer ${token}` && request.headers['user-agent'];
-      const { status, headers, body } = isKnown ? this.#answer(request.method ?? '', url, fields) : UNKNOWN_TOKEN;
+      const { status, headers, body } = isKnown ? this.answer(request.method ?? '', url, fields) : UNKNOWN_TOKEN;
       response.writeHead(status, headers).end(JSON.stringify(body ?? {}));
     }).listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -194,7 +194,8 @@ export class FakeForge {
     };
   }
 
-  #answer(method: string, { pathname, searchParams }: URL, fields: Fields): Answer {
+  /** Also for a test that sends its requests without a socket. */
+  answer(method: string, { pathname, searchParams }: URL, fields: Fields): Answer {
     const path = pathname
       .replace('/v4', '')
       .replace(this.kind === 'github' ? '/repos/acme/shop' : '/projects/4711', '~');

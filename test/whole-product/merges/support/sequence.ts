@@ -1,0 +1,266 @@
+// Plays pull requests, merges and jobs in one order, and judges each job and the end.
+import { EXIT } from '../../../../src/library/exit-codes.ts';
+import type { CiEvent, Pull } from '../../../support/ci/forge.ts';
+import type { Machines, ShownStep } from './machines.ts';
+import {
+  type Commit,
+  declaredBy,
+  type Edit,
+  edited,
+  FIRST_COMMIT,
+  filesOf,
+  ITEMS,
+  type Layout,
+  merged,
+  needInCycle,
+  type Resources,
+} from './repository.ts';
+
+/** `pick` chooses among the pull requests or jobs that allow the event. Without any, nothing happens. */
+export type Event =
+  | { readonly kind: 'open'; readonly edits: readonly Edit[]; readonly mergesAtOnce: boolean }
+  | { readonly kind: 'plan again' | 'merge' | 'approve' | 'repeat'; readonly pick: number };
+
+export interface Story {
+  readonly layout: Layout;
+  readonly events: readonly Event[];
+  /** The order in which the jobs are approved that still wait after the events. */
+  readonly lastPicks: readonly number[];
+}
+
+/** The costs that the guide states. Only these excuse a sequence from the rules. */
+export const COSTS = {
+  move: "a move's second merge must touch both stacks",
+  brokenMain: 'a main branch that does not load must be fixed first',
+} as const;
+
+interface Branch {
+  readonly pull: Pull;
+  readonly base: Commit;
+  readonly head: Commit;
+  /** By environment, the steps of its newest plan. */
+  readonly reviewed: Map<string, readonly ShownStep[]>;
+  isGreen: boolean;
+}
+
+interface Job {
+  readonly branch: Branch;
+  readonly environment: string;
+  readonly event: CiEvent;
+  readonly base: Commit;
+  readonly commit: Commit;
+  readonly after: Job | undefined;
+  state: 'waiting' | 'passed' | 'failed';
+}
+
+/** More pull requests than this mean that the comments lead in a circle. */
+const MOST_FOLLOW_UPS = 8;
+
+export class Sequence {
+  readonly #machines: Machines;
+  readonly #layout: Layout;
+  readonly #count: (what: string) => void;
+  readonly #history: Commit[] = [FIRST_COMMIT];
+  readonly #open: Branch[] = [];
+  readonly #jobs: Job[] = [];
+  readonly #told: string[] = [];
+  #releases = 0;
+
+  constructor(machines: Machines, layout: Layout, count: (what: string) => void) {
+    this.#machines = machines;
+    this.#layout = layout;
+    this.#count = count;
+  }
+
+  /** Throws the broken rule, with all that has happened. */
+  async play({ events, lastPicks }: Story): Promise<void> {
+    for (const event of events) await this.#happen(event);
+    for (const branch of [...this.#open]) await this.#merge(branch);
+    await this.#approveAll(lastPicks);
+    await this.#repairMain();
+    await this.#followComments();
+  }
+
+  get #tip(): Commit {
+    return this.#history.at(-1) ?? FIRST_COMMIT;
+  }
+
+  get #approvable(): readonly Job[] {
+    return this.#jobs.filter(({ state, after }) => state === 'waiting' && (after?.state ?? 'passed') === 'passed');
+  }
+
+  async #happen(event: Event): Promise<unknown> {
+    if (event.kind === 'open') {
+      const release = `v${++this.#releases}`;
+      const head = event.edits.reduce((commit, edit) => {
+        const next = edited(commit, edit, this.#history, release);
+        return needInCycle(next, this.#layout) ? commit : next;
+      }, this.#tip);
+      if (JSON.stringify(head) === JSON.stringify(this.#tip)) return;
+      const branch = await this.#openPull(head);
+      return event.mergesAtOnce && this.#merge(branch);
+    }
+    const picked = <One>(all: readonly One[]) => all[event.pick % all.length];
+    if (event.kind === 'plan again' || event.kind === 'merge') {
+      const branch = picked(this.#open);
+      return branch && (event.kind === 'merge' ? this.#merge(branch) : this.#plan(branch));
+    }
+    const job = picked(
+      event.kind === 'approve' ? this.#approvable : this.#jobs.filter((one) => one.state !== 'waiting'),
+    );
+    return job && this.#apply(job);
+  }
+
+  async #openPull(head: Commit): Promise<Branch> {
+    const branch = { pull: this.#machines.forge.open(), base: this.#tip, head, reviewed: new Map(), isGreen: false };
+    const changes = Object.entries(head).filter(([key, value]) => branch.base[key as keyof Commit] !== value);
+    this.#told.push(`open #${branch.pull.number}: ${changes.map(([key, value]) => `${key} = ${value}`).join(', ')}`);
+    this.#open.push(branch);
+    await this.#plan(branch);
+    return branch;
+  }
+
+  async #plan(branch: Branch): Promise<void> {
+    const { pull, reviewed } = branch;
+    const [tip, commit] = [this.#tip, merged(branch.base, branch.head, this.#tip)];
+    if (commit === null) return;
+    branch.isGreen = true;
+    for (const environment of Object.keys(this.#layout)) {
+      const before = this.#machines.resources;
+      const event = { name: 'pull_request', pull, base: this.#machines.forge.commit() } as const;
+      const { code, output, steps } = await this.#machines.run({ environment, event, base: tip, commit, tip });
+      this.#tell(`plan #${pull.number} ${environment}`, code, output);
+      if (differing(before, this.#machines.resources).length > 0) this.#fail('A plan job has written.');
+      reviewed.set(environment, steps);
+      branch.isGreen &&= code === 0;
+    }
+  }
+
+  /** The forge requires the checks, but not that the branch is up to date. */
+  async #merge(branch: Branch): Promise<void> {
+    const [base, commit] = [this.#tip, merged(branch.base, branch.head, this.#tip)];
+    if (commit === null || !branch.isGreen) return;
+    this.#open.splice(this.#open.indexOf(branch), 1);
+    this.#history.push(commit);
+    this.#told.push(`merge #${branch.pull.number}`);
+    const event = this.#machines.forge.merge(branch.pull);
+    let after: Job | undefined;
+    for (const environment of Object.keys(this.#layout)) {
+      after = { branch, environment, event, base, commit, after, state: 'waiting' };
+      this.#jobs.push(after);
+    }
+  }
+
+  async #apply(job: Job): Promise<void> {
+    const { branch, environment, state } = job;
+    const before = this.#machines.resources;
+    const { code, output } = await this.#machines.run({ ...job, tip: this.#tip });
+    const after = this.#machines.resources;
+    this.#tell(`apply #${branch.pull.number} ${environment}`, code, output);
+    this.#count(state === 'waiting' ? `an apply job ${code === 0 ? 'passes' : 'fails'}` : 'a job is repeated');
+    job.state = code === 0 ? 'passed' : 'failed';
+    for (const name of differing(before, after)) {
+      const change = before.has(name) ? (after.has(name) ? 'update' : 'delete') : 'create';
+      this.#told.push(`  ${change} ${name} ${after.get(name) ?? ''}`);
+      const isShown = (step: ShownStep) =>
+        step.change === change &&
+        step.held === null &&
+        decodeURIComponent(step.urn ?? '').endsWith(name) &&
+        JSON.stringify(step).includes(after.get(name) ?? '');
+      if (!branch.reviewed.get(environment)?.some(isShown)) this.#fail(`No reviewed plan showed this ${change}.`);
+      if (change === 'delete' && declaredBy(this.#tip).has(name))
+        this.#fail('A job has deleted what the tip declares.');
+    }
+  }
+
+  async #approveAll(picks: readonly number[] = []): Promise<void> {
+    for (let turn = 0; this.#approvable.length > 0; turn += 1)
+      await this.#happen({ kind: 'approve', pick: picks[turn] ?? 0 });
+  }
+
+  /** False if the pull request fails its check. */
+  async #land(changes: Commit): Promise<boolean> {
+    const branch = await this.#openPull({ ...this.#tip, ...changes });
+    await this.#merge(branch);
+    await this.#approveAll();
+    return branch.isGreen;
+  }
+
+  #touch(files: readonly string[]): Promise<boolean> {
+    const comment = `v${++this.#releases}`;
+    return this.#land(Object.fromEntries(files.map((file) => [`comment in ${file}`, comment])));
+  }
+
+  async #repairMain(): Promise<void> {
+    const repair: Record<string, undefined> = {};
+    const next = () => needInCycle({ ...this.#tip, ...repair }, this.#layout);
+    for (let need = next(); need !== undefined; need = next()) repair[need] = undefined;
+    if (Object.keys(repair).length === 0) return;
+    this.#count(COSTS.brokenMain);
+    if (!(await this.#land(repair))) this.#fail('The repair of the main branch fails its check.');
+  }
+
+  /** One comment at a time, the oldest first. One whose pull request fails its check waits for the others. */
+  async #followComments(): Promise<void> {
+    const tries = new Map<Job, number>();
+    let hasFinishedMoves = false;
+    for (let turn = 0; ; turn += 1) {
+      const wrong = differing(this.#machines.resources, declaredBy(this.#tip));
+      if (wrong.length === 0) return;
+      if (turn === MOST_FOLLOW_UPS) this.#fail(`The comments lead in a circle, and ${wrong} differs from the tip.`);
+      const [job] = this.#jobs
+        .filter((one) => one.state === 'failed' && tries.get(one) !== Infinity && this.#filesNamedBy(one).length > 0)
+        .sort((a, b) => (tries.get(a) ?? 0) - (tries.get(b) ?? 0));
+      if (job !== undefined) {
+        this.#count('a comment is followed');
+        this.#told.push(`follow #${job.branch.pull.number} ${job.environment}`);
+        tries.set(job, (await this.#touch(this.#filesNamedBy(job))) ? Infinity : turn + 1);
+        continue;
+      }
+      const movers = wrong.map((name) => this.#stacksThatHad(name));
+      if (hasFinishedMoves || movers.some(({ length }) => length < 2))
+        this.#fail(`No comment names a way on, but ${wrong} differs from the tip.`);
+      this.#count(COSTS.move);
+      hasFinishedMoves = true;
+      await this.#touch(movers.flat().map((stack) => `${stack}.yaml`));
+    }
+  }
+
+  #stacksThatHad(name: string): readonly string[] {
+    const item = ITEMS.find((one) => name === one || name.startsWith(`user:${one}-`));
+    return [...new Set(this.#history.flatMap((commit) => (item && commit[`stack of ${item}`]) ?? []))];
+  }
+
+  #filesNamedBy({ branch: { pull, base, head }, environment }: Job): readonly string[] {
+    const bodies = pull.comments.map(({ body }) => body);
+    const comment = bodies.findLast((body) => body.startsWith(`<!-- infra apply failed: ${environment} -->`)) ?? '';
+    if (!comment.includes('touches the same files as this one'))
+      return [...comment.matchAll(/^- <code>(.*)<\/code>$/gm)].map(([, file = '']) => file);
+    const [before, after] = [filesOf(base, this.#layout), filesOf(head, this.#layout)];
+    const same = [...after.keys()].filter((file) => before.get(file) !== after.get(file));
+    if (!comment.includes('each stack that its plans have selected')) return same;
+    const lists = bodies.flatMap(
+      (body) => /^Selected stacks:\n((?:- .*\n)+)/m.exec(body)?.[1]?.match(/^- .*?: /gm) ?? [],
+    );
+    return [...same, ...[...lists.join().matchAll(/<code>(\w+)<\/code>/g)].map(([, stack]) => `${stack}.yaml`)];
+  }
+
+  #tell(job: string, code: number | null, output: string): void {
+    const errors = output.split('\n').filter((line) => /\[[A-Z_]+\]|^Selected|held/.test(line));
+    this.#told.push(`${job}: exit ${code}`, ...errors.map((line) => `  | ${line}`));
+    if (code === EXIT.bug) this.#fail(`A job has crashed:\n${output}`);
+  }
+
+  #fail(rule: string): never {
+    const outcomes = this.#machines.forge.pulls.flatMap(({ number, comments }) =>
+      comments.flatMap(({ body }) =>
+        body.startsWith('<!-- infra apply') ? `#${number} ${body.replace(/\s+/g, ' ')}` : [],
+      ),
+    );
+    throw new Error([rule, JSON.stringify(this.#layout), ...this.#told, ...outcomes].join('\n'));
+  }
+}
+
+function differing(one: Resources, other: Resources): readonly string[] {
+  return [...new Set([...one.keys(), ...other.keys()])].filter((name) => one.get(name) !== other.get(name));
+}
