@@ -16,7 +16,9 @@ export async function hasSucceededBefore(job: Job): Promise<boolean> {
   try {
     const merged = await forge.mergedPullRequest();
     if (merged === null || (await hasFailedLast(forge, merged.number, job.name))) return false;
-    return (await pastRuns(job)).find((run) => run.digest === digest)?.outcome === 'done';
+    const last = (await pastRuns(job)).find((run) => run.digest === digest);
+    // An earlier merge may have had the same plan, and been reverted.
+    return last?.outcome === 'done' && Date.parse(last.time ?? '') >= merged.mergedAt;
   } catch (error) {
     if (error instanceof DiagnosticError || error instanceof MethodFailure) return false;
     throw error;

@@ -311,3 +311,21 @@ test("a later merge does not cover the reader of a stack that this merge's earli
   expect((await job('prod', { ...merge, latest: true })).code).toBe(5);
   expect(filesIn(outcomes()[0])).toEqual(['pay.yaml']);
 });
+
+test('a run of the same digest from before the merge hides no failure', async () => {
+  const { forge, cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  release('cart.yaml');
+  expect((await job('dev', await merged())).code).toBe(0);
+  const pull = forge.open();
+  pull.comments.push(
+    ...(forge.pulls[0]?.comments ?? []).map((one) => ({
+      ...one,
+      body: one.body.replace(/`c+\d+`/, `\`${pull.head}\``),
+    })),
+  );
+  forge.now = () => new Date(Date.now() + 1000).toISOString();
+  checkOut('.infra-latest');
+  edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v3');
+  await job('dev', { ...forge.merge(pull), latest: true });
+  expect(outcomes(pull)).toEqual([expect.stringContaining('`DIGEST_STALE`')]);
+});
