@@ -70,7 +70,11 @@ export function runUnshown(
 ): Promise<VerbResult> {
   return withAccess(job, async (access, afterFailure) => {
     const results: CommandResult[] = [];
-    const code = await job.runner.run(verb, command, access, { take: (one) => results.push(one), night, selection: job.selection });
+    const code = await job.runner.run(verb, command, access, {
+      take: (one) => results.push(one),
+      night,
+      selection: job.selection,
+    });
     if (!isComplete(code) && afterFailure !== undefined) job.runner.say(hintText(afterFailure));
     const result = results.at(-1) ?? textOnly(failedText(verb));
     return { ...result, code, digest: result.report?.digest ?? null };

@@ -82,7 +82,7 @@ export class Machines {
       spy.mockClear();
       writeFileSync(this.#log, rows);
       this.#layout = layout;
-      this.forge = Object.assign(new FakeForge('gitlab'), { url: FORGE_URL });
+      this.forge = Object.assign(new FakeForge('gitlab'), { url: FORGE_URL, now: () => new Date().toISOString() });
     };
   }
 
