@@ -48,9 +48,10 @@ function play(drawn: Story, count: (what: string) => void): Promise<void> {
 }
 
 const merging = (...edits: Edit[]): Event => ({ kind: 'open', edits, mergesAtOnce: true });
+const APPROVE: Event = { kind: 'approve', pick: 0 };
 const payNeeds = (needed: 'net' | 'cart'): Edit => ({ kind: 'need', stack: 'pay', needed });
 
-/** The sequences that have found a fault. The newest job is approved first. */
+/** The sequences that have found a fault. After their events, the second job that waits is approved first. */
 const KNOWN: readonly Story[] = [
   {
     layout: ONE_JOB,
@@ -67,6 +68,10 @@ const KNOWN: readonly Story[] = [
       { kind: 'open', edits: [{ kind: 'need', stack: 'cart', needed: 'pay' }], mergesAtOnce: false } as const,
       merging(payNeeds('cart')),
     ],
+  },
+  {
+    layout: TWO_JOBS,
+    events: [merging(payNeeds('net'), payNeeds('cart')), APPROVE, merging({ kind: 'output', stack: 'net' }), APPROVE],
   },
 ].map((known) => ({ ...known, lastPicks: [1] }));
 

@@ -12,7 +12,7 @@ const MOST_RUNS = 1000;
 /** Whether the last run of the job's digest made all its writes, and no comment tells of a failure. False in doubt. */
 export async function hasSucceededBefore(job: Job): Promise<boolean> {
   const { forge, digest } = job;
-  if (digest === undefined) return false;
+  if (digest === undefined || mayReadNewOutputs(job)) return false;
   try {
     const merged = await forge.mergedPullRequest();
     if (merged === null || (await hasFailedLast(forge, merged.number, job.name))) return false;
@@ -23,6 +23,13 @@ export async function hasSucceededBefore(job: Job): Promise<boolean> {
     if (error instanceof DiagnosticError || error instanceof MethodFailure) return false;
     throw error;
   }
+}
+
+/** Another merge's job may have applied the same plan, with the outputs from before this merge's earlier jobs. */
+function mayReadNewOutputs({ selection }: Job): boolean {
+  const stacks = selection?.stacks ?? [];
+  const readers = stacks.flatMap(({ isOfJob, reason, neededBy }) => (isOfJob || reason === null ? [] : neededBy));
+  return stacks.some(({ name, isOfJob, isCoveredLater }) => isOfJob && !isCoveredLater && readers.includes(name));
 }
 
 async function pastRuns(job: Job) {
