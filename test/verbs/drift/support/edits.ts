@@ -7,6 +7,8 @@ export interface Edit {
   readonly value: Json;
   /** The API's table has the field, and the step does not declare it. */
   readonly isUndeclared?: boolean;
+  /** The field as a plan names it, without list positions. */
+  readonly field?: string;
 }
 
 /** An entry of `log owned`. */

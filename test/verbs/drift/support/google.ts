@@ -134,6 +134,7 @@ function genericEdits({ resource_type: type, resource_id: id, last_desired: desi
     .map(({ keys, value }) => ({
       keys: ['resources', ...place, ...keys],
       value,
+      field: pathOf({ keys, value }),
       isUndeclared: memberAt(desired, keys) === undefined,
     }));
 }

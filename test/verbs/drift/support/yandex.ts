@@ -192,7 +192,7 @@ function editsOf(owned: Owned, state: FakeYcState): readonly Edit[] {
     keys.filter((key) => !(key in own || key in COMMON)),
     `CHANGES.${owned.resource_type} lacks`,
   ).toEqual([]);
-  return keys.map((key) => editOf(owned, own[key] ?? COMMON[key] ?? ['', null], state));
+  return keys.map((field) => ({ ...editOf(owned, own[field] ?? COMMON[field] ?? ['', null], state), field }));
 }
 
 export function editOf(owned: Owned, [path, value]: Change, state: FakeYcState): Edit {
