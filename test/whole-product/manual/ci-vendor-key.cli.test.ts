@@ -84,6 +84,7 @@ test.each(FORGES)('%s: only the apply job has the variable', async (kind) => {
   const merge = forge.merge(pull);
   setSecrets(forge, 'infra-apply-dev', {});
   expect(await run(merge)).toMatchObject({ code: 3, output: expect.stringContaining('PAYLOAD_MISSING') });
+  expect(pull.comments.at(-1)?.body).toContain('run the job again');
   setSecrets(forge, 'infra-apply-dev', { STRIPE_KEY: KEY });
   expect(await run(merge)).toEqual({ code: 0, output: expect.stringContaining('5 created'), key: KEY });
   expect(await run({ name: 'schedule' })).toMatchObject({ code: 0, key: undefined });

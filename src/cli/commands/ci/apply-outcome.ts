@@ -162,7 +162,7 @@ const PASSING_EXITS: readonly ExitCode[] = [
   EXIT.sigint,
   EXIT.sigterm,
 ];
-const PASSING_REFUSALS: readonly string[] = ['LOCK_HELD', 'LOCK_STALE', 'LEASE_LOST'];
+const PASSING_REFUSALS: readonly string[] = ['LOCK_HELD', 'LOCK_STALE', 'LEASE_LOST', 'PAYLOAD_MISSING'];
 
 function canRunAgain({ exit, codes, report }: JobEnd): boolean {
   const way = report && wayOnAfter(report);
