@@ -406,8 +406,15 @@ export function baselineAsCreated({ baselineBeforeAdoption, origin, memory }: Ow
 }
 
 function baselineBeforeAdoption(fact: ProviderFact, before: Owned | undefined): Owned['baselineBeforeAdoption'] {
-  if (fact.verb === 'adopt') return (before && baselineAsCreated(before)) ?? false;
-  const isCreatedAgain = fact.origin === 'created' && before?.origin !== 'created';
+  return fact.verb === 'adopt' ? ((before && baselineAsCreated(before)) ?? false) : inheritedBaseline(fact, before);
+}
+
+/** The `baselineBeforeAdoption` that a claim keeps. `newer` is its newest fact, or its state in a later log. */
+export function inheritedBaseline(
+  newer: { readonly origin?: Origin | null | undefined },
+  before: Owned | undefined,
+): Owned['baselineBeforeAdoption'] {
+  const isCreatedAgain = newer.origin === 'created' && before?.origin !== 'created';
   return isCreatedAgain ? undefined : before?.baselineBeforeAdoption;
 }
 

@@ -3,6 +3,7 @@ import {
   claimsOn,
   contest,
   formerPlaybooksOf,
+  inheritedBaseline,
   jointProtection,
   type MutableModel,
   type Owned,
@@ -162,6 +163,7 @@ function inheriting(newer: Owned, older: Owned): Owned {
     began: newer.began === 'said' ? 'said' : older.began,
     credential: newer.credential ?? older.credential,
     formerPlaybooks: formerPlaybooksOf(newer, older),
+    baselineBeforeAdoption: newer.baselineBeforeAdoption ?? inheritedBaseline(newer, older),
   };
 }
 

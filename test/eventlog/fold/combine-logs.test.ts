@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
-import { claimsOn, foldFacts, type OwnershipModel } from '../../../src/core/log/fold.ts';
+import { baselineAsCreated, claimsOn, foldFacts, type OwnershipModel } from '../../../src/core/log/fold.ts';
 import { combineLogs, combineModels } from '../../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../../src/eventlog/fold/fold-log.ts';
 import type { InspectableLog } from '../../../src/eventlog/history.ts';
@@ -23,10 +23,13 @@ function folded(rows: readonly Recorded[]) {
   return fold;
 }
 
-/** Of the other stacks' claims, only their stacks are compared: a claim can't inherit from a log that it has not seen. */
+/**
+ * A claim can't inherit from a log that it has not seen. So of the other stacks' claims only the stacks are compared, and
+ * the baseline before an adoption has a test of its own.
+ */
 function byClaimants(model: OwnershipModel) {
   const owned = [...model.owned].map(([urn, entry]) => {
-    const { sharing: _sharing, protect: _protect, ...own } = entry;
+    const { sharing: _sharing, protect: _protect, baselineBeforeAdoption: _baseline, ...own } = entry;
     return [urn, { ...own, stacks: claimsOn(entry).map(({ stack }) => stack) }];
   });
   return { ...plain(model), owned: Object.fromEntries(owned) };
@@ -43,6 +46,21 @@ test('logs without timestamps fold like their concatenation', () => {
     }),
     { numRuns: casesOf(3000) },
   );
+});
+
+test.each([
+  ['an update', { port: 80 }, {}],
+  ['a new create', { port: 81 }, { origin: 'created' }],
+  ['an adoption', null, { verb: 'adopt', outcome: 'adopted', origin: 'adopted' }],
+] as const)('after %s in a later log, the baseline as created is %j', (_, expected, later) => {
+  const withPort = (port: number, more: Partial<ProviderFact>) =>
+    factOf('a', { memory: { baseline: { port } }, ...more });
+  const older = [
+    withPort(80, { origin: 'created' }),
+    withPort(22, { verb: 'adopt', outcome: 'adopted', origin: 'adopted' }),
+  ];
+  const { model } = combineModels([older, [withPort(81, later)]].map((log) => folded(log.map((fact) => [fact, null]))));
+  expect([...model.owned.values()].map(baselineAsCreated)).toEqual([expected]);
 });
 
 test('a rename from a resource with the default protection changes no protection, also across logs', () => {
