@@ -89,7 +89,10 @@ const OWN_CHANGES: Readonly<Record<string, readonly Sides[]>> = {
     ['private', 'custom-public'],
   ],
   lifecycle_rules: [[null, [{ enabled: true, expiration: { days: 1 } }]]],
-  Statement: [[null, [{ Effect: 'Allow', Principal: '*', Action: 's3:GetObject' }]]],
+  Statement: [
+    [null, [{ Effect: 'Allow', Principal: '*', Action: 's3:GetObject' }]],
+    [[{ Effect: 'Allow', Principal: '*', Action: 's3:GetObject' }], []],
+  ],
 };
 
 /** Whole resources, for the rules that look beside their field. */

@@ -282,6 +282,5 @@ export const WITHOUT_DATA: Readonly<Record<string, string>> = {
       privateClouds.externalAddresses privateClouds.loggingServers privateClouds.managementDnsZoneBindings
       privateConnections vmwareEngineNetworks
     vpcaccess: connectors
-    workflows: workflows
     workloadmanager: evaluations`,
 };

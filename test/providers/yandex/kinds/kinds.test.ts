@@ -5,7 +5,7 @@ import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
 const TABLES = [
   ...['uses/unmanaged-usage', 'prices/formulas', 'import/auto-created', 'pipeline/pipeline-access'],
-  ...['deletion/undeclarable-users', 'inputs/serverless'],
+  ...['deletion/undeclarable-users', 'inputs/serverless', 'describe/action-tables'],
   // These relate Terraform's types to the kinds.
   ...['terraform/rows', 'terraform/service-types', 'terraform/child-types'],
   ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records', 'terraform/bucket-grants'],
