@@ -54,10 +54,14 @@ export function asDigested(
   const changing = Object.entries(fields).filter(([field]) => isNew || field in run.diff);
   const written = resolveValue(Object.fromEntries(changing), lookup, () => undefined);
   const restored = (value: Value) => restore(value, written) as ValueObject;
-  const copy = run.withValues(
-    catalogue.lateValues.defer?.(declaration, run.desired, restored(resolveReferences(step, step.input, resultOf))) ??
-      restored(run.desired),
+  const deferred = catalogue.lateValues.defer?.(
+    declaration,
+    run.desired,
+    restored(resolveReferences(step, step.input, resultOf)),
   );
+  // An id that a `_dependency` gives is in no input, yet a request may have a hash of it.
+  const linked = Object.entries(declaration.desired).filter(([, value]) => isUnknown(value) && wasLate(value));
+  const copy = run.withValues(deferred ? { ...deferred, ...Object.fromEntries(linked) } : restored(run.desired));
   planRequests(copy, options);
   return copy;
 }
