@@ -25,6 +25,23 @@ export function changesPassword(run: StepRun, version?: string): boolean {
   return SOURCES in run.diff || REMADE_VERSION in run.diff || run.dependencies.some(isNew);
 }
 
+function acceptedPasswords({ item }: StepRun) {
+  return placedSecrets(item.step).flatMap(({ place, secret }) => (ACCEPTED_PASSWORD.test(place) ? secret : []));
+}
+
+/** Whether a new `revision` sends the password that the step's resource accepts. */
+export function resendsPassword(run: StepRun): boolean {
+  const isRevised = run.change === 'update' && ('revision' in run.diff || '@revision' in run.diff);
+  return isRevised && hasPendingWrite(run) && acceptedPasswords(run).length > 0;
+}
+
+/** Whether the step's password comes from a variable that the plan stores as a new version too. */
+export function sendsVariableOf(run: StepRun, version: StepRun): boolean {
+  const stored = hasPendingWrite(version) ? [...(version.item.step.secrets?.values() ?? [])] : [];
+  const variables = stored.flatMap(({ sources }) => sources).filter((source) => source.startsWith('env.'));
+  return acceptedPasswords(run).some(({ sources }) => sources.some((source) => variables.includes(source)));
+}
+
 export function rotatesKey(run: StepRun): boolean {
   return hasPendingWrite(run) && run.live?.rotation?.makesKey === true;
 }
@@ -32,5 +49,5 @@ export function rotatesKey(run: StepRun): boolean {
 /** Whether passes/missed-versions.ts may give the step a danger. */
 export function mayLockOut(run: StepRun): boolean {
   const addsVersion = isVersionStep(run) && hasPendingWrite(run) && (run.live !== null || run.owned !== undefined);
-  return addsVersion || rotatesKey(run) || changesPassword(run);
+  return addsVersion || rotatesKey(run) || changesPassword(run) || resendsPassword(run);
 }

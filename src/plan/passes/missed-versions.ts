@@ -1,16 +1,26 @@
 // A new password or key may miss some of its users. That blocks nothing, because a leaked password can't wait.
 
+import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { advice, distinctHints, type Hint, joinHints, sentence } from '../../core/command-hints.ts';
 import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { MissedVersion, SecretReader } from '../../core/steps/catalogue.ts';
+import { eachLeaf, placeText, withoutPositions } from '../../core/value-paths.ts';
 import { withDeclared } from '../../core/values/declared-results.ts';
-import { lazily, objectOf, type ValueObject } from '../../core/values/value.ts';
+import { lazily, listAt, objectOf, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/identity/step-resources.ts';
 import { useGraph, userName } from '../../ownership/uses/use-graph.ts';
-import { acceptsPayloadOf, changesPassword, mayLockOut, rotatesKey } from '../decide/ended-credentials.ts';
+import {
+  acceptsPayloadOf,
+  changesPassword,
+  mayLockOut,
+  resendsPassword,
+  rotatesKey,
+  sendsVariableOf,
+} from '../decide/ended-credentials.ts';
+import { stackOf } from '../declared/in-own-stack.ts';
 import { planOfStack } from '../deletion/remaining-users.ts';
 import { isVersionStep } from '../facts/secret-versions.ts';
 import type { PlanDraft } from '../plan-draft.ts';
@@ -25,7 +35,7 @@ interface Existing extends SecretReader {
   readonly run?: StepRun | undefined;
 }
 
-type Reason = MissedVersion | 'left_out' | 'held' | 'elsewhere';
+type Reason = MissedVersion | 'left_out' | 'held' | 'skipped' | 'create_only' | 'elsewhere';
 
 interface Behind {
   readonly user: Existing;
@@ -40,6 +50,14 @@ const REASONS: Readonly<Record<Reason, { readonly words: (users: Hint) => Hint; 
   held: {
     words: (users) => sentence`${users}, which this plan holds or blocks.`,
     hint: 'Let those steps write too, or update their resources right after.',
+  },
+  skipped: {
+    words: (users) => sentence`${users}, whose step a condition skips.`,
+    hint: 'Let those steps run too, or update their resources right after.',
+  },
+  create_only: {
+    words: (users) => sentence`${users}, where "create_only" keeps the old version.`,
+    hint: 'Take that field out of "create_only", or update those resources right after.',
   },
   elsewhere: { words: (users) => sentence`${users}, which this run does not plan.`, hint: '' },
   latest: {
@@ -61,26 +79,34 @@ const REASONS: Readonly<Record<Reason, { readonly words: (users: Hint) => Hint; 
 export function warnOfMissedVersions(draft: PlanDraft): void {
   const existing = lazily(() => existingResources(draft));
   const setters = draft.runs.filter((run) => changesPassword(run));
+  const resending = draft.runs.filter(resendsPassword);
   for (const version of draft.runs) {
     if (!isVersionStep(version) && !rotatesKey(version)) continue;
-    const setter = setters.find((run) => changesPassword(run, version.address));
+    const setter =
+      setters.find((run) => changesPassword(run, version.address)) ??
+      resending.find((run) => sendsVariableOf(run, version));
     if (setter === undefined && !hasPendingWrite(version)) continue;
     const key = [version, ...version.dependencies].find(rotatesKey);
     const users = existing().filter(({ run }) => run !== version);
     // The old key waits for the steps that take the new one: see decide/key-users.ts.
-    const takers = key === undefined ? users.filter((user) => takesResultOf(draft, user, version)) : [];
-    const unwritten = takers.flatMap((user) => whyUnwritten(user, version) ?? []);
+    const takers = users.filter((user) =>
+      key === undefined ? takesResultOf(draft, user, version) : takesOnlyOnCreate(user, version),
+    );
+    const unwritten = takers.flatMap((user) => whyUnwritten(draft, user, version) ?? []);
     const misses = version.item.catalogue.updates.missesVersion(version.item.spec.resourceType);
     const resource = objectOf(objectOf(version.result.data)['resource']);
+    // A recreated secret may get a new id, while its readers have the logged one.
+    const desired =
+      version.change === 'create' && version.owned ? objectOf(version.owned.lastDesired) : version.desired;
     const others = users.filter((user) => !unwritten.some((one) => one.user === user));
     const readers = others.flatMap((user) => {
-      const reason = misses?.({ desired: version.desired, resource }, user);
+      const reason = misses?.({ desired, resource }, user);
       return reason == null || (reason === 'fixed' && key !== undefined) ? [] : { user, reason };
     });
     const endsOldKey = key?.keyUsers?.lagging.length === 0;
     report(draft, version, [...unwritten, ...readers], setter ?? (endsOldKey ? key : undefined));
     const refusing = unwritten.filter(({ user }) => acceptsPayloadOf(user.item, version.address));
-    const early = takers.filter(({ run }) => run !== undefined && hasPendingWrite(run));
+    const early = takers.filter((user) => others.includes(user) && user.run !== undefined && hasPendingWrite(user.run));
     if (setter === undefined && mayLockOut(version)) warnOfEarlyUsers(version, early, refusing);
   }
 }
@@ -120,13 +146,31 @@ function takesResultOf({ context }: PlanDraft, { item, owned }: Existing, versio
   return useGraph(context).usedBy(owned, ['result']).includes(context.ownership.keyOf(version.urn));
 }
 
+function takesOnlyOnCreate({ item }: Existing, version: StepRun): boolean {
+  const desired = item?.declaration.desired ?? {};
+  const paths = listAt(desired, '@create_only').map(String);
+  let isTaken = false;
+  eachLeaf(desired, (leaf, keys) => {
+    if (!referencesIn(leaf as Value).some(({ address }) => address === version.address)) return;
+    isTaken ||= paths.some((path) => isAtOrBelow(withoutPositions(placeText(desired, keys)), path));
+  });
+  return isTaken;
+}
+
 /** Null if the plan gives the user the version, or if the user has it already. */
-function whyUnwritten(user: Existing, version: StepRun): Behind | null {
+function whyUnwritten({ context }: PlanDraft, user: Existing, version: StepRun): Behind | null {
   const { run, item, owned } = user;
-  if (run !== undefined) return hasPendingWrite(run) || run.change === 'none' ? null : { user, reason: 'held' };
+  if (takesOnlyOnCreate(user, version)) return { user, reason: 'create_only' };
+  if (run !== undefined) {
+    // An adoption finds no difference in a value that is not known yet.
+    const isCurrent = run.change === 'none' && !(run.item.reconcile === 'adopt' && hasPendingWrite(version));
+    return hasPendingWrite(run) || isCurrent ? null : { user, reason: 'held' };
+  }
   const isLogged = !hasPendingWrite(version) && version.liveId === version.owned?.resourceId;
   if (isLogged && Number(owned?.lastExecutionId) >= Number(version.owned?.lastExecutionId)) return null;
-  return { user, reason: item === undefined ? 'elsewhere' : 'left_out' };
+  if (item !== undefined) return { user, reason: 'left_out' };
+  const isSkipped = owned !== null && stackOf(context).given().skippedAuthorsOf(owned).length > 0;
+  return { user, reason: isSkipped ? 'skipped' : 'elsewhere' };
 }
 
 /** The resources of all stacks that outlast the plan, except grants. */

@@ -3,6 +3,15 @@ import { type Cloud, codesOf, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { openProject } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import {
+  declareServices,
+  EVERYTHING,
+  edited,
+  only,
+  openServices,
+  type Steps,
+  theOne,
+} from '../../support/yandex-services/steps.ts';
 
 const PLACE = { project: 'acme-logs', region: 'europe-west1' };
 
@@ -106,6 +115,52 @@ describe('a password that its database user gets', () => {
     expect(await stopped(cloud)).toEqual([expect.stringContaining('app, which this plan holds')]);
   });
 
+  test.each([
+    [{ reconcile: 'adopt' }, 'app, which this plan holds'],
+    [{ create_only: ['template.containers.env'] }, 'app, where "create_only" keeps'],
+    [{ create_only: ['template.containers.image'] }, null],
+  ])('names a service that keeps it under %j', async (keys, words) => {
+    const cloud = await open();
+    cloud.declare([...database(2), service('app', NUMBER, {}, keys)], PLACE);
+    expect(await stopped(cloud)).toEqual(words === null ? [] : [expect.stringContaining(words)]);
+  });
+
+  test('names a service whose step is skipped, without advising a plan that skips it again', async () => {
+    const cloud = await open();
+    cloud.declare([...database(2), { ...service('app', NUMBER), when: false }], PLACE);
+    expect(await stopped(cloud)).toEqual([expect.stringContaining('whose step a condition skips')]);
+  });
+
+  test('is a danger too if the user and the version take it from one variable', async () => {
+    const cloud = await open();
+    cloud.writeText('.config/infra/config.yaml', 'expose_env: [DB_PASSWORD, OTHER_PASSWORD]\n');
+    const stoppedBy = async (variable: string) => {
+      const keys = { revision: 2 };
+      const user = { instance: 'main', name: 'app', password: `{{ env.${variable} }}` };
+      cloud.declare(
+        [
+          ...database(1).filter(({ step }) => step === 'secret' || step === 'instance'),
+          google(
+            'password',
+            'secretmanager.secrets.versions.ensure',
+            { secret: 'db', data: '{{ env.DB_PASSWORD }}' },
+            keys,
+          ),
+          google('user', 'sqladmin.instances.users.ensure', user, keys),
+          service('app', '1'),
+        ],
+        PLACE,
+      );
+      const { stdout } = await cloud.run(['plan', 'playbook.yaml'], {
+        DB_PASSWORD: 'madeup-1',
+        OTHER_PASSWORD: 'madeup-2',
+      });
+      expect(stdout).toContain('Digest');
+      return stdout.includes('Stopped services');
+    };
+    expect([await stoppedBy('DB_PASSWORD'), await stoppedBy('OTHER_PASSWORD')]).toEqual([true, false]);
+  });
+
   test('is a danger for pinned traffic, and for a reader in another stack', async () => {
     const cloud = await open();
     cloud.declare([service('other', 'latest')], { ...PLACE, stack: 'team' });
@@ -133,4 +188,66 @@ describe('a password that its database user gets', () => {
     );
     expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
   });
+});
+
+test('a key that is deleted names the service whose create_only keeps it', async () => {
+  const cloud = await openProject();
+  const secretKeyRef = { secret: 'db', version: '{{ steps.stored.resource.version }}' };
+  const template = { containers: [{ image: 'app:1', env: [{ name: 'KEY', valueSource: { secretKeyRef } }] }] };
+  const steps = (revision: number) => [
+    ...shop(1).slice(0, 1),
+    google('partner', 'iam.serviceAccounts.ensure', { name: 'partner' }),
+    google('key', 'iam.serviceAccounts.keys.ensure', { serviceAccount: 'partner' }, { revision }),
+    google('stored', 'secretmanager.secrets.versions.ensure', {
+      secret: 'db',
+      data: '{{ steps.key.resource.privateKeyData | b64decode }}',
+    }),
+    google('app', 'run.services.ensure', { name: 'app', template }, { create_only: ['template'] }),
+  ];
+  cloud.declare(steps(1), PLACE);
+  await cloud.applied();
+  cloud.declare(steps(2), PLACE);
+  expect(JSON.stringify(stepAt((await cloud.plan()).plan, 'key').danger_details)).toContain(
+    'key stops working for app',
+  );
+});
+
+test('on Yandex, a reader of latest and a tag are named, also once the secret is deleted', async () => {
+  const variable = (id: string, version_id: string) => ({
+    lockbox_variables: [{ environment_variable: 'DB', id, version_id, key: 'password' }],
+  });
+  const steps = (tag: string): Steps =>
+    edited(
+      {
+        ...only(EVERYTHING, 'net', 'sub', 'account', 'kms', 'secret', 'password', 'reader', 'pg', 'owner'),
+        job: ['serverless.function', EVERYTHING['function']?.[1] ?? {}, { depends_on: ['reader'] }],
+      },
+      {
+        sub: { route_table_dependency: undefined },
+        job: {
+          package_bucket_name: 'acme-code',
+          service_account_dependency: 'account',
+          tags: [tag],
+          ...variable('{{ steps.secret.resource.id }}', '{{ steps.password.resource.version_id }}'),
+        },
+      },
+    );
+  const cloud = await openServices(steps('v1'));
+  const service_account_id = theOne(cloud, 'iam service-account').id;
+  const app = { name: 'app', image: 'cr.yandex/x/app:1', service_account_id };
+  declareServices(cloud, {
+    app: ['serverless.container', { ...app, ...variable(theOne(cloud, 'lockbox secret').id, 'latest') }],
+  });
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"stack": "shop"', '"stack": "team"'));
+  await cloud.applied();
+
+  const stopped = async () => stepAt((await cloud.plan()).plan, 'owner').danger_details.map(({ text }) => text);
+  const both = [
+    expect.stringContaining('earlier revisions of job'),
+    expect.stringMatching(/instances of .*stack team/),
+  ];
+  declareServices(cloud, edited(steps('v2'), { password: { revision: 2 } }));
+  expect((await stopped()).sort()).toEqual(both);
+  cloud.fake.change(({ services }) => Object.assign(services, { 'lockbox secret': {} }));
+  expect((await stopped()).sort()).toEqual(both);
 });

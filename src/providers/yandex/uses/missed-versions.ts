@@ -1,7 +1,7 @@
 // A deployment keeps the versions that its variables had when it was made.
 
 import type { MissesVersion } from '../../../core/steps/catalogue.ts';
-import { displayObject, isMap, listAt, textAt } from '../../../core/values/value.ts';
+import { displayObject, isMap, isUnknown, listAt, textAt } from '../../../core/values/value.ts';
 import { findKind } from '../actions.ts';
 import { fieldKey } from '../define-kind.ts';
 
@@ -13,7 +13,7 @@ export function missesVersionOf(resourceType: string): MissesVersion | undefined
     const [secretId, keys] = [textAt(version.desired, 'lockbox_id'), entryKeys(displayObject(version.desired))];
     const variables = listAt(desired, 'lockbox_variables')
       .filter(isMap)
-      .filter((one) => one['id'] === secretId && keys.includes(textAt(one, 'key')));
+      .filter((one) => (one['id'] === secretId || isUnknown(one['id'])) && keys.includes(textAt(one, 'key')));
     if (variables.length === 0) return null;
     const pinned = variables.map((one) => one['version_id']);
     if (pinned.some((id) => typeof id === 'string' && id !== version.resource['version_id'])) return 'fixed';
