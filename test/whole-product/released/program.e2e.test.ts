@@ -62,13 +62,15 @@ test.each(WITH_PROGRAM)('the program of $release compiles, and prints the same',
 
 /**
  * `Keeps` does not compile if a key is gone or has another type. A list of words, such as the outcomes, may grow. So may
- * the actions: `NewCall` has those whose input resembles that of no released action.
+ * the actions: `NewCall` has those whose input resembles that of no released action. A program writes a step's `loop`,
+ * so that may gain forms, and must take the released ones.
  */
 const KEEPS = `
 import type * as Now from '@stateless-infra/infra';
 import type * as Then from './library.js';
 type NewCall = { action: 'yandex.iam.federated_credential.ensure' };
-type Opened<T> = T extends string ? string : T extends NewCall ? never : T extends object ? { [K in keyof T]: Opened<T[K]> } : T;
+type Opened<T> = T extends string ? string : T extends NewCall ? never : T extends object ? { [K in keyof T]: K extends 'loop' ? string : Opened<T[K]> } : T;
+type LoopOf<T> = T extends { workflow?: readonly (infer Step)[] } ? Step[keyof Step & 'loop'] : never;
 type Filled<T> = T extends object ? { [K in keyof T]-?: Filled<T[K]> } : T;
 type Keeps<Given extends Wanted, Wanted> = Given;
 `;
@@ -85,7 +87,8 @@ function writeTypeChecks(cwd: string, { release, interfaces, eventTypes }: (type
     // Today's listener may get events that the old one does not know.
     if (name.endsWith('Options')) return [keys, `Omit<Then.${name}, 'onEvent'>, Now.${name}`];
     const [now, then] = [`Opened<Now.${name}>`, `Opened<Then.${name}>`];
-    return [`${now}, ${then}`, `Filled<${now}>, Filled<${then}>`];
+    const loops = name === 'TypedPlaybook' ? [`LoopOf<Then.${name}>, LoopOf<Now.${name}>`] : [];
+    return [`${now}, ${then}`, `Filled<${now}>, Filled<${then}>`, ...loops];
   });
   const path = join(cwd, release, 'kept.ts');
   mkdirSync(join(cwd, release));
