@@ -332,6 +332,8 @@ export interface LabelOwnership {
   readonly marks: Readonly<Record<string, (key: string) => boolean>>;
   /** The values that tell one resource from another, such as its name, as one key. */
   identityOf(resourceType: string, desired: JsonObject): string;
+  /** The other fields in which a step could write the same identity, with their values. */
+  otherSpellings?(resourceType: string, desired: JsonObject): JsonObject;
   /** The addresses of the steps whose resources must have this stack's marks, or else the provider refuses the create. */
   markedNeedsOf?(declaration: Declaration): readonly string[];
   /** Whether the two URNs alone show that they name different resources, so that no read is needed to tell. */

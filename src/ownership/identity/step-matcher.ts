@@ -289,7 +289,8 @@ export class StepMatcher {
 
   /** The step's values, with the claim's value in place of each unknown one that may turn out so. */
   #assuming(item: LinkedStep, claim: Owned): ValueObject {
-    const recorded = objectOf(claim.lastDesired);
+    const applied = objectOf(claim.lastDesired);
+    const recorded = { ...item.catalogue.labels?.otherSpellings?.(claim.resourceType, applied), ...applied };
     const isOpen = (value: Value, known: Json | undefined) =>
       isKnown(value) ? isPath(item, value) : fitsKnownEnds(value, known) && !this.#refersToNewResource(value);
     const entries = Object.entries(this.#withIds(item));

@@ -35,7 +35,7 @@ import { childCommands } from './children/commands.ts';
 import { declaredParent, parentsOf } from './children/identity.ts';
 import { alternativesTo, peerIds, sendsUserData } from './define-kind.ts';
 import { emptyingWords } from './deletion/empty-before-delete.ts';
-import { accessOfGrant, grantsOf, scopeOf } from './grants.ts';
+import { accessOfGrant, grantsOf, memberFields, scopeOf } from './grants.ts';
 import { hasAcl, rolesInAcl } from './inputs/bucket-acl.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import type { KindDefinition, Words } from './kind-types.ts';
@@ -167,6 +167,7 @@ export const yandexCatalogue: ProviderCatalogue = {
         child.keyOf?.(desired),
       ]);
     },
+    otherSpellings: (resourceType, desired) => (findKind(resourceType)?.isGrant ? memberFields(desired) : {}),
     markedNeedsOf: ({ options, desired }) =>
       Object.keys(mapAt(options, 'dependencies'))
         .flatMap((field) => referencesIn(desired[field] ?? null))

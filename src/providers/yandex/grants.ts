@@ -23,6 +23,13 @@ export function subjectOf(fields: JsonObject): string {
   return textAt(fields, 'subject') || `serviceAccount:${fields['service_account_id']}`;
 }
 
+/** Each field in which a step can name the grant's member. */
+export function memberFields(fields: JsonObject): JsonObject {
+  const subject = subjectOf(fields);
+  const [, account] = /^serviceAccount:(.+)/.exec(subject) ?? [];
+  return account === undefined ? { subject } : { subject, service_account_id: account };
+}
+
 /** Empty for the missing side of a create or a delete. */
 export function grantsOf(fields: JsonObject): readonly FieldGrant[] {
   const [role, member] = [textAt(fields, 'role'), subjectOf(fields)];
