@@ -81,7 +81,7 @@ interface HeldDelete {
 }
 
 /** A delete step needs no claim. Its resource is judged as if the stack had one, and by its live values alone. */
-function asClaimed({ item: { spec, playbook }, urn, stack, address, liveId }: StepRun): Owned {
+export function asClaimed({ item: { spec, playbook }, urn, stack, address, liveId }: StepRun): Owned {
   const { provider, service, resourceType } = spec;
   const claim = { stack, playbook, step: address, origin: null, began: 'changed', credential: null } as const;
   const resource = { urn: urn ?? address, provider, service, resourceType, resourceId: liveId, lastDesired: {} };

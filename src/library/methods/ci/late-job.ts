@@ -10,14 +10,16 @@ import {
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { stackName } from '../../../core/log/fold.ts';
+import { type Owned, stackName } from '../../../core/log/fold.ts';
 import { publishedBy, type StackRow } from '../../../core/log/stack-rows.ts';
 import { asGrant } from '../../../core/steps/member-access.ts';
-import { type JsonObject, lazily } from '../../../core/values/value.ts';
+import { displayObject, type JsonObject, lazily } from '../../../core/values/value.ts';
+import type { Described } from '../../../ownership/identity/grants-with-unknowns.ts';
 import { revokedBy } from '../../../plan/access/step-access.ts';
 import type { Planning } from '../../../plan/context.ts';
 import { declaredAccess } from '../../../plan/declared/access.ts';
 import { declaredByListedStacks } from '../../../plan/declared/in-other-stacks.ts';
+import { asClaimed } from '../../../plan/deletion/held-deletes.ts';
 import type { ListedStack } from '../../../plan/engine-ports.ts';
 import type { PlanRun } from '../../../plan/plan-run.ts';
 import type { StepRun } from '../../../plan/step-run.ts';
@@ -134,6 +136,22 @@ function isDelete(run: StepRun): boolean {
   return run.change === 'delete' ? hasPendingWrite(run) : run.item.verdict?.kind === 'within';
 }
 
+/** The grants of a policy that the step revokes, or the member that it takes out of a group. The log need not have them. */
+function grantsEndedBy(run: StepRun): readonly Described[] {
+  const { ownership, item, urn, desired } = run;
+  if (urn === null || !isDelete(run) || !ownership.hasTrait(item.spec, 'membership'))
+    return revokedBy(run).flatMap((one) => asGrant(one) ?? []);
+  const membership = { resourceType: item.spec.resourceType, fields: displayObject(desired), group: null };
+  return [{ urn, aliases: item.declaration.sameAs ?? [], desired: {}, membership }];
+}
+
+/** A delete step needs no claim. Its resource is then judged as if the stack had one. */
+function claimsEndedBy(run: StepRun): readonly Owned[] {
+  const owned = run.ownership.entryOf(run.urn ?? '');
+  if (!isDelete(run) || (owned === null && grantsEndedBy(run).length > 0)) return [];
+  return [owned ?? { ...asClaimed(run), lastDesired: displayObject(run.desired) }, ...run.otherContents];
+}
+
 async function loadChangedStacks(job: LateJob): Promise<readonly ListedStack[]> {
   const { run, tip, planning } = job;
   const checkout = await checkoutAt(job, tip.folder);
@@ -145,18 +163,16 @@ async function loadChangedStacks(job: LateJob): Promise<readonly ListedStack[]> 
   );
 }
 
-/** The result names a stack of `changed` that declares what a step removes. The log need not have a revoked grant. */
+/** The result names a stack of `changed` that declares what a step removes. */
 async function declarersAmong(
   { planning, planned }: LateJob,
   changed: readonly ListedStack[],
   removals: readonly StepRun[],
 ) {
-  const { ownership, prepared } = planning;
+  const { prepared } = planning;
   const asking = { ...planning, ports: { ...planning.ports, listedStacks: async () => changed } };
-  const claimsOf = (run: StepRun) =>
-    isDelete(run) ? [ownership.entryOf(run.urn ?? '') ?? [], run.otherContents].flat() : [];
   const pruning = { ...asking, target: prepared.target, stacks: new Set<string>() };
-  const { kept } = await declaredByListedStacks(pruning, removals.flatMap(claimsOf));
+  const { kept } = await declaredByListedStacks(pruning, removals.flatMap(claimsEndedBy));
   const access = lazily(() =>
     declaredAccess(
       {
@@ -170,8 +186,8 @@ async function declarersAmong(
     ),
   );
   return async (run: StepRun): Promise<string | undefined> => {
-    const stacks = claimsOf(run).flatMap(({ urn }) => kept.get(urn)?.parts.slice(0, 1).map(String) ?? []);
-    for (const grant of revokedBy(run).flatMap((one) => asGrant(one) ?? [])) {
+    const stacks = claimsEndedBy(run).flatMap(({ urn }) => kept.get(urn)?.parts.slice(0, 1).map(String) ?? []);
+    for (const grant of grantsEndedBy(run)) {
       const { certain, possible } = (await access()).whoDeclares(grant);
       stacks.push(...[...certain, ...possible()].map(({ stack }) => stackName(stack)));
     }

@@ -1,10 +1,10 @@
 // An apply job that is approved after later merges. `.infra-latest` has them.
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { CONFIG, openCompany, playbook } from '../../../support/ci/company.ts';
 import { ended } from '../../../support/ci/pull.ts';
-import { edit } from '../../../support/ci/repository.ts';
+import { edit, planAndApply } from '../../../support/ci/repository.ts';
 import { isWrite } from '../../../support/cloud/google.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -13,9 +13,20 @@ const PROD = CONFIG.replace(/.*dev: .*\n|.*dev-cart.*\n|, after: \[dev\]/g, '');
 const step = (action: string, input: string, more = '') =>
   `  - { step: it, ${more}action: google.${action}.ensure, input: { ${input} } }\n`;
 
-/** `change` is merged, and `later` after it. Returns the end of the first merge's job, and its comment. */
-async function lateJob(start: Files, change: Files, later: Files) {
-  const { forge, cloud, pull, write, checkOut, plan, apply } = await openCompany({ 'infra.yaml': PROD, ...start });
+/**
+ * `change` is merged, and `later` after it. Returns the end of the first merge's job, and its comment. The resources of
+ * the steps `byHand` exist, and the log lacks them.
+ */
+async function lateJob(start: Files, change: Files, later: Files, byHand = '') {
+  const { forge, cloud, cwd, pull, write, checkOut, plan, apply } = await openCompany({ 'infra.yaml': PROD, ...start });
+  if (byHand !== '') {
+    write('.hand/infra.yaml', 'stacks: { hand: { playbooks: [hand.yaml] } }\n');
+    write('.hand/hand.yaml', playbook('hand', byHand));
+    const env = { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' };
+    await planAndApply('--all', { cwd: join(cwd, '.hand'), env });
+    rmSync(join(cwd, '.hand'), { recursive: true });
+    cloud.resetRequests();
+  }
   for (const [path, text] of Object.entries(change)) write(path, text);
   expect(await plan()).toMatchObject({ code: 0 });
   checkOut('.infra-latest');
@@ -50,6 +61,39 @@ describe('a late job deletes nothing that the tip declares', () => {
       'ads.yaml': playbook('ads', grant('{{ needs.pay.outputs.oncall }}')),
     });
     expect(end).toMatchObject({ code: 5, writes: [], files: ['cart.yaml', 'ads.yaml'] });
+  });
+
+  test('a resource that the log lacks, and that a delete step names', async () => {
+    const deleting = step('pubsub.topics', 'name: refunds, project: acme-shop').replace('ensure', 'delete');
+    const change = { 'cart.yaml': playbook('cart', deleting) };
+    const end = await lateJob({}, change, { 'pay.yaml': playbook('pay', TOPIC) }, TOPIC);
+    expect(end).toMatchObject({ ...ended(5, 'the stack prod-pay declares it'), writes: [] });
+  });
+
+  test.each([
+    ['ann', { ...ended(5, 'the stack prod-ads declares it'), writes: [] }],
+    ['bo', { code: 0, writes: [expect.stringMatching(/^DELETE .*memberships/)] }],
+  ])('an authoritative group drops ann, who joined by hand, and the tip declares %s', async (declared, expected) => {
+    const labels = 'labels: { cloudidentity.googleapis.com/groups.discussion_forum: "" }';
+    const group = (more = '') =>
+      step('cloudidentity.groups', `parent: customers/C01, groupKey: { id: team@acme.example }, ${labels}${more}`);
+    const member = (parent: string, who: string) =>
+      step(
+        'cloudidentity.groups.memberships',
+        `parent: "{{ ${parent} }}", preferredMemberKey: { id: ${who}@acme.example }`,
+      ).replace('step: it', 'step: member');
+    const cart = (more = '') => playbook('cart', `${group(more)}outputs: { team: "{{ steps.it.resource.name }}" }\n`);
+    const config = PROD.replace('[pay.yaml]', '[pay.yaml], needs: [prod-cart]');
+    const later = {
+      'infra.yaml': `${config}  prod-ads: { playbooks: [ads.yaml], needs: { cart: prod-cart } }\n`,
+      'ads.yaml': playbook('ads', member('needs.cart.outputs.team', declared)),
+    };
+    const [start, change] = [
+      { 'infra.yaml': config, 'cart.yaml': cart() },
+      { 'cart.yaml': cart(', authoritative: true') },
+    ];
+    const byHand = group() + member('steps.it.resource.name', 'ann');
+    expect(await lateJob(start, change, later, byHand)).toMatchObject(expected);
   });
 
   test('or may declare, in a changed stack that does not load', async () => {
