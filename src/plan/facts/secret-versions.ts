@@ -5,6 +5,7 @@ import type { FieldDiff } from '../../core/changes/change.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import type { FieldMemory, ProviderFact } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
+import { isHidden } from '../../core/values/redaction-marks.ts';
 import { type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
 import type { DecidedStep, DeclaredStep, ObservedStep, StepRun } from '../step-run.ts';
 import { newestEntry } from './log-entries.ts';
@@ -60,7 +61,9 @@ export function remadeVersionOf(run: StepRun): FieldDiff | undefined {
   const isBehind = ({ urn, name, createdAt, isRemade }: UsedVersion, index: number) => {
     const version = steps[index];
     if (version !== undefined && (remakes(version) || (entry === null && version.change === 'create'))) return true;
-    if (logged !== undefined) return createdAt !== '' && (logged[name] ?? createdAt) !== createdAt;
+    // A recording hides the time, which then shows no other version.
+    const hasTime = createdAt !== '' && !isHidden(createdAt);
+    if (logged !== undefined) return hasTime && (logged[name] ?? createdAt) !== createdAt;
     // A fact without times is older than any version that is marked as remade.
     return isRemade && (entry?.resultsOf?.includes(urn ?? '') ?? SOURCES in objectOf(entry?.lastDesired));
   };
