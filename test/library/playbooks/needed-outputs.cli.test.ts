@@ -61,7 +61,8 @@ test.each(['', ` --offline ${SHARED}`])(
   async (flags) => {
     const stacks = await openNeeds('base');
     stacks.writeWorkflow([labelled("{{ needs.shared.outputs.teem | default('x') }}")]);
-    expect((await stacks.cloud.json(`plan --stack app${flags}`)).diagnostics).toMatchObject([
+    const { diagnostics } = await stacks.cloud.json(`plan --stack app${flags}`);
+    expect(diagnostics.filter(({ severity }: { severity: string }) => severity === 'error')).toMatchObject([
       { detail: 'Stack base has no output "teem".', hint: 'did you mean "team"?', source: { file: 'app.yaml' } },
     ]);
   },

@@ -41,6 +41,8 @@ const CLEARED_RETENTION = [
   'steps[0].danger_details[0].name: "dropped-field" became "data-expiry"',
   expect.stringContaining('messageRetentionDuration is cleared, which may delete data'),
 ];
+/** A plan that undoes an accepted value now keeps its danger. */
+const UNDOES_ACCEPTED = ['steps[0].dangers: 0 became 1', 'steps[0].danger_details: 0 became 1'];
 /** An object's delete now names the generation that was read. No digest covers that. */
 const ONE_GENERATION = expect.stringMatching(/url: "(\S+)" became "\1\?ifGenerationMatch=\d+"$/);
 /** The apply now ends a `protect: false` that the step has lost. No digest covers that. */
@@ -53,7 +55,11 @@ const lostMessages = (step: number) => [
 ];
 const CORRECTIONS_BY_FIXTURE: Readonly<Record<string, typeof CORRECTIONS>> = {
   [STAGED]: { 'plan-environments': [ONE_GENERATION, ONE_GENERATION], 'plan-files': [ONE_GENERATION] },
-  '0.8.0/edited': { 'plan-cleared': CLEARED_RETENTION, 'plan-replaced': CLEARED_RETENTION },
+  '0.8.0/edited': {
+    'plan-cleared': CLEARED_RETENTION,
+    'plan-replaced': CLEARED_RETENTION,
+    'plan-adopted': UNDOES_ACCEPTED,
+  },
   '0.13.0/freed': {
     'plan-lapsed-create': [0, 1].flatMap((step) => [`steps[${step}].record: null became "protect"`, endedOptOut(step)]),
     'plan-lapsed-prune': [endedOptOut(0)],

@@ -79,7 +79,7 @@ test("another stack's entry is not overwritten, whether the log knows that stack
   cloud.writeText('.infra/eventlog.jsonl', '');
   expect(await planned(cloud, 'theirs')).toMatch(/^blocked.*from a step that this log does not have/s);
   await dropByHand(cloud, 'authorized_key');
-  expect(await planned(cloud, 'theirs')).toBe('create');
+  expect(await planned(cloud, 'theirs')).toMatch(/^create\nUNOWNED_KEYS: .*$/);
 });
 
 test('a renamed step says that it takes the entry, and the former step reports the loss', async () => {

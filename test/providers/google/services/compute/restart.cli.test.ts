@@ -86,6 +86,7 @@ describe('a change that needs a stopped machine', () => {
       (await machine.plan(edit, discarding)).diagnostics.map(({ code }) => code);
     expect(await codes({})).toContain('EDIT_NOT_SENT');
     expect(await codes(LARGER)).not.toContain('EDIT_NOT_SENT');
+    expect(await codes(LARGER)).toContain('DISCARDS_DATA');
     const loses = async (edit: JsonObject, tool: JsonObject) =>
       (await machine.plan(edit, tool)).dangers.includes('data-loss');
     expect(await loses({}, discarding)).toBe(false);
