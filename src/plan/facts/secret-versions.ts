@@ -71,7 +71,7 @@ export function remadeVersionOf(run: StepRun): FieldDiff | undefined {
   return remade && { desired: remade.createdAt || null, actual: logged?.[remade.name] ?? null };
 }
 
-/** What the log knows of versions, for a fact that gives the resource none. */
+/** The versions that the log has already, for a fact that gives the resource no new one. */
 export function loggedVersions(run: DecidedStep): FieldMemory {
   if (run.kind !== 'ensure' || (run.item.step.sources === undefined && !isVersionStep(run))) return {};
   const entry = newestEntry(run);
@@ -79,7 +79,7 @@ export function loggedVersions(run: DecidedStep): FieldMemory {
   return { ...(version && { version }), ...(used && { used_versions: used }) };
 }
 
-/** What the log knows once the step has succeeded. `written` is the resource that its write has returned. */
+/** The versions to log once the step has succeeded. `written` is the resource that its write has returned. */
 export function currentVersions(run: DecidedStep, written?: Json): FieldMemory {
   if (run.kind !== 'ensure') return {};
   const used = usedVersions(run).flatMap(({ name, createdAt }) => (createdAt === '' ? [] : [[name, createdAt]]));

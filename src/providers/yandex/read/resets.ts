@@ -1,4 +1,4 @@
-// What a replacement changes beyond its diff.
+// The values that a replacement resets beyond its diff.
 
 import type { Setting } from '../../../core/changes/baseline.ts';
 import type { Reset } from '../../../core/changes/change.ts';

@@ -1,4 +1,4 @@
-// What a replacement changes in the fields that neither the diff nor the baseline covers.
+// The values that a replacement resets in fields which neither the diff nor the baseline covers.
 import { isRelated, mayBeChosen } from '../../../../core/changes/baseline.ts';
 import type { Reset } from '../../../../core/changes/change.ts';
 import { memberAt, valueAt } from '../../../../core/value-paths.ts';
