@@ -105,7 +105,7 @@ export function resolveInput(step: Step, value: Value, results: Results): Value 
     if (!holdsHidden(resolveReferences(step, unknown, results))) continue;
     const detail = `A value that is made of ${shortList(unknown.refs.map(referenceText))} has a secret, which a result does not hold.`;
     const source = positionOfPart(step, unknown.template ?? unknown.refs[0] ?? { address: '', path: '' });
-    const hint = 'read only the members that are no secrets';
+    const hint = 'read only the fields that are not secret';
     throw new DiagnosticError([diagnostic('SECRET_MISPLACED', detail, { address: step.address, source, hint })]);
   }
   return resolved;

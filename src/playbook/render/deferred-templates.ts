@@ -101,6 +101,7 @@ function outline(deferral: Deferral): Rendered | undefined {
     const own: Template = { parts: [member], whole: true };
     // A member waits only for the results that it reads itself.
     const read = steps && { ...steps, refs: [], declared: [], outputs: readPaths(own, steps.has, scope) };
+    // The text enters the digests of stored plans, so its wording is frozen.
     return defer({ ...deferral, text: `${text} (member ${count})`, template: own, ...(read && { steps: read }) });
   };
   const lookup: Scope['lookup'] = (name, path) => outlineOf(scope.lookup(name, path));

@@ -23,7 +23,7 @@ const WORDS: Readonly<Record<GapReason, Wording>> = {
   unread_variables: (number) => `the variables of ${count(number, 'function')}, which only an editor sees`,
   unread_results: (number) =>
     `the results of other steps in ${count(number, 'resource or output', 'resources or outputs')}`,
-  unread_members: (number) => `${count(number, 'list')} of members that no step declares, such as a group's machines`,
+  unread_members: (number) => `${count(number, 'list')} that no step declares, such as a group's machines`,
   unread_policies: (number, names) =>
     `the grants of ${count(number, 'resource')} (${names.length === 0 ? '' : `${shortList(names)}; `}a policy, a state or the event log could not be read)`,
   unread_references: (number, names) =>
@@ -139,7 +139,7 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   no_baseline: (number) => `undeclared fields of ${count(number, 'resource')} (adopt --baseline)`,
   unread: (number) => `${count(number, 'resource')} (offline)`,
   unread_variables: (number) => `variables of ${count(number, 'function')}`,
-  unread_members: (number) => count(number, 'list of members', 'lists of members'),
+  unread_members: (number) => count(number, 'undeclared list'),
   unread_catalogues: (_, names) => `whether ${shortList(names)} ${names.length === 1 ? 'exists' : 'exist'}`,
   unsearched_grants: (number, names) => `grants on ${count(number, 'Yandex resource')}${bindingsOf(names)}`,
   unknown_agents: (number, names) => named(`grants of ${count(number, 'service agent')}`, names),

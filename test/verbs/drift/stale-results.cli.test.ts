@@ -238,7 +238,7 @@ describe('drift', () => {
     await applySteps(cloud, [google('front', 'compute.instanceGroups.ensure', { name })]);
     const ended = await cloud.run(['drift', 'playbook.yaml']);
     expectExit(ended, 0);
-    expect(flat(ended.stdout)).toMatch(/Not checked: .*1 list of members/);
+    expect(flat(ended.stdout)).toMatch(/Not checked: .*1 undeclared list/);
   });
 });
 

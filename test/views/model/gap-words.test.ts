@@ -37,7 +37,7 @@ const LIMITS: Readonly<Record<GapReason, string | null>> = {
   unread_metadata: null,
   unread_variables: 'variables of 2 functions',
   unread_results: null,
-  unread_members: '2 lists of members',
+  unread_members: '2 undeclared lists',
   unread_policies: null,
   unread_references: null,
   unread_catalogues: 'whether a, b exist',

@@ -271,7 +271,7 @@ class Element {
     const config = textAt(declared, 'config');
     const others = live.filter((one) => keyOf(one) !== key);
     const position = live.findIndex((one) => keyOf(one) === key);
-    // No plan shows a newer member beside the rule's halves, so it stays.
+    // No plan shows a newer field beside the rule's halves, so it stays.
     const rule = { ...objectOf(live[position]), ...omit(declared, ['perimeter', 'config', UNCHECKED]) };
     const element = this.#list === 'resources' ? key : rule;
     const elements = change === 'delete' ? others : others.toSpliced(position < 0 ? live.length : position, 0, element);
@@ -358,10 +358,10 @@ function linkProject(desired: ValueObject, stepAt: (address: string) => LinkedSt
 
 const isEnforced = (fields: JsonObject) => fields['config'] === 'status';
 
-const member = elementKind('resources', RESOURCE_FIELD, [], {
-  noun: 'perimeter member',
+const perimeterResource = elementKind('resources', RESOURCE_FIELD, [], {
+  noun: 'perimeter resource',
   notes:
-    "One project or VPC network of a service perimeter. `resource` takes a project's id or number. `config: spec` adds it to the dry-run configuration instead of the enforced one. The other members stay.",
+    "One project or VPC network of a service perimeter. `resource` takes a project's id or number. `config: spec` adds it to the dry-run configuration instead of the enforced one. The perimeter's other projects and networks stay.",
   words: { subject: '{resource} of {perimeter}', verbs: ['add', 'remove'] },
   example: { perimeter: EXAMPLE, resource: 'projects/acme-web' },
   // A deleted project stays in the list, and a kept project must stay inside its perimeter.
@@ -394,7 +394,7 @@ const IDENTITIES = ['serviceAccount:deployer@acme-ci.iam.gserviceaccount.com'];
 const OPERATIONS = [{ serviceName: 'storage.googleapis.com', methodSelectors: [{ method: '*' }] }];
 
 export const kind = [
-  member,
+  perimeterResource,
   ruleKind('ingressPolicies', 'ingress', {
     title: 'deployer',
     ingressFrom: { identities: IDENTITIES, sources: [{ accessLevel: '*' }] },

@@ -18,6 +18,8 @@ export const terraform: TerraformRules = {
       },
     ),
   },
+  // The names of imported steps stay as the releases wrote them.
+  nouns: { [`${ACCESS}.servicePerimeters.resources`]: 'perimeter member' },
   parentLists: PARENT_LISTS,
   writtenTypes: ELEMENT_TYPES,
   // Despite their names, these two add a project to a perimeter.
