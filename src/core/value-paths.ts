@@ -1,5 +1,17 @@
-// Reads, replaces and visits the members of nested values. An unknown value, a secret and a decimal count as leaves: no
-// function looks inside them.
+// Field paths, and the nested values that they lead into. A path is a string, because logs, plans and playbooks store it.
+//
+//   logConfig.enable               A dot leads to a field of an object, or to an entry of a map.
+//   labels.app.kubernetes.io/name  Nothing is escaped, and a map's key may have dots. Only the value tells where it ends.
+//   containers[app].image          Brackets lead to an element of a list, by its name or another key,
+//   rules[0].action                or by its position if it has no key.
+//   rules[]                        In a finding's hash: an added element, wherever it stands.
+//   containers.image               A dotted path has no brackets, and means the field of every element. Rule tables and
+//                                  `create_only` have this form.
+//   containers.0.image             Joined `Keys`. Here a position is a key like any other.
+//
+// Step addresses, kinds and template expressions look alike, but have their own grammars.
+//
+// An unknown value, a secret and a decimal count as leaves: no function looks inside them.
 
 import { isCollection, type Rendered, type RenderedObject } from './secrets/secret.ts';
 import { Decimal } from './values/decimal.ts';
@@ -7,6 +19,46 @@ import { isMap, type Json, type JsonObject, mapMembers, type Value, type ValueOb
 
 /** The keys that lead to a nested member. A position in a list is a string too: `['containers', '0', 'image']`. */
 export type Keys = readonly string[];
+
+/** `disk`, `disk.size` and `disk[boot]` are at or below `disk`, and `disks` is not. */
+export function isAtOrBelow(path: string, outer: string): boolean {
+  return path === outer || isBelow(path, outer);
+}
+
+export function isBelow(path: string, outer: string): boolean {
+  const next = path[outer.length];
+  return (next === '.' || next === '[') && path.startsWith(outer);
+}
+
+/** Whether one of the two paths is the other, or lies inside it. */
+export function isRelated(one: string, other: string): boolean {
+  return isAtOrBelow(one, other) || isBelow(other, one);
+}
+
+/** `containers[app].image` gives `containers`. */
+export function topField(path: string): string {
+  return path.replace(/[.[].*/s, '');
+}
+
+/** The dotted form of a path: `containers[app].image` gives `containers.image`. */
+export function withoutPositions(path: string): string {
+  return path.replace(/\[.*?\]/g, '');
+}
+
+/** A map's key that is a number counts too, since only the value could tell the two apart. */
+export function isPosition(key: string): boolean {
+  return /^\d+$/.test(key);
+}
+
+/** `['containers', '0', 'image']` gives `['containers', 'image']`. */
+export function fieldKeys(keys: Keys): Keys {
+  return keys.filter((key) => !isPosition(key));
+}
+
+/** `['containers', '0', 'image']` gives `containers.image`. */
+export function dottedPath(keys: Keys): string {
+  return fieldKeys(keys).join('.');
+}
 
 /**
  * The member that `keys` lead to, or undefined if any of the keys is missing. Inherited members don't count, because a
@@ -32,14 +84,56 @@ export function valueAt(value: Json | undefined, path: string): Json | undefined
   return memberAt(value, path.split('.'));
 }
 
-/** Whether a dotted path without list positions, as in `create_only`, leads to a value in any element. */
+/** One of the values that a dotted path leads to. */
+export interface FoundValue<Member = Json, Holder = JsonObject> {
+  readonly value: Member;
+  /** The keys that lead to it, with its positions in the lists on the way. */
+  readonly keys: Keys;
+  /** The objects around it, outermost first. */
+  readonly holders: readonly Holder[];
+}
+
+type FoundInValue = FoundValue<Value, ValueObject>;
+
+/**
+ * The values at the keys of a dotted path, in every element of the lists on the way. A list at the end is one value, and
+ * so is null.
+ */
+export function valuesAt(root: Json, keys: Keys): readonly FoundValue[];
+export function valuesAt(root: Value, keys: Keys): readonly FoundInValue[];
+export function valuesAt(root: Value, keys: Keys): readonly FoundInValue[] {
+  return valuesBelow({ value: root, keys: [], holders: [] }, keys);
+}
+
+function valuesBelow(found: FoundInValue, [key, ...rest]: Keys): readonly FoundInValue[] {
+  if (key === undefined) return [found];
+  return eachItem(found).flatMap(({ value, keys, holders }) => {
+    if (!isMap(value)) return [];
+    const member = Object.hasOwn(value, key) ? value[key] : undefined;
+    if (member === undefined) return [];
+    return valuesBelow({ value: member, keys: [...keys, key], holders: [...holders, value] }, rest);
+  });
+}
+
+/** Like `valuesAt`, but a list at the end gives each of its elements, and null gives nothing. */
+export function itemsAt(root: Json, keys: Keys): readonly FoundValue[];
+export function itemsAt(root: Value, keys: Keys): readonly FoundInValue[];
+export function itemsAt(root: Value, keys: Keys): readonly FoundInValue[] {
+  return valuesAt(root, keys)
+    .flatMap(eachItem)
+    .filter(({ value }) => value !== null);
+}
+
+/** The elements of a list, or else the value itself. */
+function eachItem(found: FoundInValue): readonly FoundInValue[] {
+  const { value, keys, holders } = found;
+  if (!Array.isArray(value)) return [found];
+  return value.flatMap((item: Value, at) => eachItem({ value: item, keys: [...keys, String(at)], holders }));
+}
+
+/** Whether a dotted path, as in `create_only`, leads to a value in any element. */
 export function hasPath(value: Value | undefined, path: string): boolean {
-  const step = (values: readonly (Value | undefined)[], key: string) =>
-    values.flat().map((item) => (isMap(item) && Object.hasOwn(item, key) ? item[key] : undefined));
-  return path
-    .split('.')
-    .reduce(step, [value])
-    .some((found) => found !== undefined);
+  return valuesAt(value ?? null, path.split('.')).length > 0;
 }
 
 /**
@@ -132,11 +226,6 @@ export function pathKeys(path: string): readonly string[] {
   return [...path.matchAll(/\[(?:'([^']*)'|"([^"]*)"|(\d+))\]|([^.[\]]+)/g)].map(
     (match) => match[1] ?? match[2] ?? match[3] ?? match[4] ?? '',
   );
-}
-
-/** `containers[app].image` gives `containers.image`. */
-export function withoutPositions(path: string): string {
-  return path.replace(/\[.*?\]/g, '');
 }
 
 /** The keys of the maps in a value, at any depth. */

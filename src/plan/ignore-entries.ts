@@ -1,7 +1,7 @@
-import { isAtOrBelow } from '../core/changes/baseline.ts';
 import type { Verdict } from '../core/documents/plan.ts';
 import type { DriftEntry } from '../core/documents/reports.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
+import { isAtOrBelow } from '../core/value-paths.ts';
 import type { DriftIgnore } from '../playbook/config/project.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
 
@@ -41,9 +41,9 @@ export function ignoredOf(
   const whole = valid.find(({ field }) => field === null);
   if (whole !== undefined || drift !== 'modified') return { ignored: whole?.reason ?? null, ignored_fields: {} };
   const used = differing.flatMap((field) => {
-    const isBelow = (outer: string) =>
+    const isCoveredBy = (outer: string) =>
       [field, request.shown?.path(urn, field) ?? field].some((form) => isAtOrBelow(form, outer));
-    const ignore = valid.find((one) => one.field !== null && isBelow(one.field));
+    const ignore = valid.find((one) => one.field !== null && isCoveredBy(one.field));
     return ignore === undefined ? [] : { field, reason: ignore.reason };
   });
   const isCovered = used.length > 0 && used.length === differing.length;

@@ -1,18 +1,12 @@
 // A replacement builds its resource from the step alone. So it changes more than an update would: each value that
 // somebody else has set goes too. Nothing here is part of the digest.
-import {
-  changesSince,
-  isAtOrBelow,
-  mayBeChosen,
-  type Setting,
-  type UndeclaredFields,
-} from '../core/changes/baseline.ts';
+import { changesSince, mayBeChosen, type Setting, type UndeclaredFields } from '../core/changes/baseline.ts';
 import type { Reset, UnmanagedField } from '../core/changes/change.ts';
 import { type Danger, type DangerKind, dangersBetween } from '../core/changes/dangers.ts';
 import { differencesOf } from '../core/changes/differences.ts';
 import type { Baseline } from '../core/log/facts.ts';
 import { baselineAsCreated } from '../core/log/fold.ts';
-import { withValue } from '../core/value-paths.ts';
+import { isAtOrBelow, withValue } from '../core/value-paths.ts';
 import { displayObject, type Json } from '../core/values/value.ts';
 import { judgeOf } from './facts/baselines.ts';
 import { newestEntry } from './facts/log-entries.ts';

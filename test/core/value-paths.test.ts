@@ -3,6 +3,10 @@ import { Secret } from '../../src/core/secrets/secret.ts';
 import {
   eachLeafBelow,
   hasPath,
+  isAtOrBelow,
+  isBelow,
+  isRelated,
+  itemsAt,
   mapLeaves,
   memberAt,
   pathKeys,
@@ -10,6 +14,7 @@ import {
   scalarTextsIn,
   textsIn,
   valueAt,
+  valuesAt,
   withoutPositions,
   withValue,
 } from '../../src/core/value-paths.ts';
@@ -17,6 +22,33 @@ import { unknownOf } from '../../src/core/values/value.ts';
 
 const LATE = unknownOf(['projects/', { address: 'project', path: 'resource.id' }]);
 const SERVICE = { containers: [{ image: 'app:1', port: 8080 }], 'a.b': true, note: '', gone: null };
+
+it('takes fields and elements to be below a path, and no longer name', () => {
+  const paths = ['disk', 'disk.size', 'disk[boot]', 'disks'];
+  expect(paths.filter((path) => isAtOrBelow(path, 'disk'))).toEqual(paths.slice(0, 3));
+  expect(paths.filter((path) => isBelow(path, 'disk'))).toEqual(paths.slice(1, 3));
+  expect(paths.filter((path) => isRelated(path, 'disk.size'))).toEqual(paths.slice(0, 2));
+});
+
+describe('a walk through lists', () => {
+  const disks = [{ tags: ['a', 'b'] }, { tags: null }, { size: 1 }];
+
+  it('takes a list at the end, and null, for one value each', () => {
+    expect(valuesAt({ disks }, ['disks', 'tags'])).toEqual([
+      { value: ['a', 'b'], keys: ['disks', '0', 'tags'], holders: [{ disks }, disks[0]] },
+      { value: null, keys: ['disks', '1', 'tags'], holders: [{ disks }, disks[1]] },
+    ]);
+  });
+
+  it('gives the items of a list at the end, and none for null', () => {
+    const found = itemsAt({ disks }, ['disks', 'tags']).map(({ keys, value }) => `${keys.join('.')}=${value}`);
+    expect(found).toEqual(['disks.0.tags.0=a', 'disks.0.tags.1=b']);
+  });
+
+  it('does not enter an unknown value', () => {
+    expect(valuesAt({ name: LATE }, ['name', 'parts'])).toEqual([]);
+  });
+});
 
 describe('a read', () => {
   it('follows keys and list positions, and tells null from a missing member', () => {

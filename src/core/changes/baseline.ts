@@ -1,5 +1,5 @@
 import { type Baseline, UNRECORDED } from '../log/facts.ts';
-import { type Keys, mapLeaves, memberAt, textsIn, withValue } from '../value-paths.ts';
+import { isAtOrBelow, type Keys, mapLeaves, memberAt, textsIn, withValue } from '../value-paths.ts';
 import { holdsHiddenSetting, REDACTED } from '../values/redaction-marks.ts';
 import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
@@ -371,15 +371,6 @@ export function withoutAccepting(paths: readonly string[], earlier: Baseline, no
     ...Object.fromEntries(kept),
     ...(stillListed.length > 0 && { [UNRECORDED]: stillListed }),
   };
-}
-
-export function isAtOrBelow(path: string, outer: string): boolean {
-  return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
-}
-
-/** Whether one of the two paths is the other, or lies inside it. */
-export function isRelated(one: string, other: string): boolean {
-  return isAtOrBelow(one, other) || isAtOrBelow(other, one);
 }
 
 /**

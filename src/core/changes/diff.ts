@@ -1,6 +1,7 @@
 import type { Verdict } from '../documents/plan.ts';
 import type { FieldRule, Observation, PresentObservation } from '../steps/action-spec.ts';
 import { failureOf } from '../steps/readiness.ts';
+import { isBelow } from '../value-paths.ts';
 import {
   display,
   isJsonObject,
@@ -89,7 +90,7 @@ export function withDroppedKeys(fields: FieldRules, lastApplied: Json, desired: 
 }
 
 export function droppedKeys(fields: FieldRules, map: string): readonly string[] {
-  const paths = Object.keys(fields).filter((path) => fields[path] === 'dropped' && path.startsWith(`${map}.`));
+  const paths = Object.keys(fields).filter((path) => fields[path] === 'dropped' && isBelow(path, map));
   return paths.map((path) => path.slice(map.length + 1));
 }
 

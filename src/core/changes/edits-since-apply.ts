@@ -1,4 +1,4 @@
-import { withoutPositions } from '../value-paths.ts';
+import { isRelated, withoutPositions } from '../value-paths.ts';
 import {
   display,
   isJsonObject,
@@ -10,7 +10,6 @@ import {
   objectOf,
   type Value,
 } from '../values/value.ts';
-import { isAtOrBelow } from './baseline.ts';
 
 /**
  * One value of a step that differs from its last applied value. `before` or `after` is null where there is no value.
@@ -94,7 +93,5 @@ function formerElements(before: readonly Json[], after: readonly Json[]): readon
 
 /** Whether any of `paths` is the edited field, contains it, or is inside it. List keys in the paths are ignored. */
 export function touches({ field }: InputEdit, paths: readonly { readonly path: string }[]): boolean {
-  return paths
-    .map(({ path }) => withoutPositions(path))
-    .some((path) => isAtOrBelow(field, path) || isAtOrBelow(path, field));
+  return paths.map(({ path }) => withoutPositions(path)).some((path) => isRelated(field, path));
 }

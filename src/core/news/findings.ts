@@ -1,10 +1,10 @@
 // The findings of `drift` and `orphans`. Each is recognised only by values that the report's JSON shows.
-import { isAtOrBelow } from '../changes/baseline.ts';
 import type { Differing } from '../changes/change.ts';
 import { differencesOf } from '../changes/differences.ts';
 import type { UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, OrphanEntry, UncoveredGrant } from '../documents/reports.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
+import { isAtOrBelow } from '../value-paths.ts';
 import { countMarks } from '../values/redaction-marks.ts';
 import { canonicalJson, isJsonObject, type Json, sha256Hex } from '../values/value.ts';
 

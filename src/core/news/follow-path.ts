@@ -1,6 +1,5 @@
 // Finds the value that a finding's path stands for, on the night of the finding and on later ones.
-import { isAtOrBelow, isRelated } from '../changes/baseline.ts';
-import { withoutPositions } from '../value-paths.ts';
+import { isAtOrBelow, isRelated, withoutPositions } from '../value-paths.ts';
 import { beforeMarks } from '../values/redaction-marks.ts';
 import { isJsonObject, type Json, memberOf, objectOf } from '../values/value.ts';
 import { showsHidden } from './findings.ts';

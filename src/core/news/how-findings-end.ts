@@ -1,10 +1,11 @@
 // Tells how an earlier finding has ended. A finding keeps only marks of its values, since an issue may be public.
-import { asSet, isEmptyMark, isRelated } from '../changes/baseline.ts';
+import { asSet, isEmptyMark } from '../changes/baseline.ts';
 import type { UnmanagedField } from '../changes/change.ts';
 import { differencesOf } from '../changes/differences.ts';
 import type { Verdict } from '../documents/plan.ts';
 import type { DriftEntry, DriftReport, TerraformPlace } from '../documents/reports.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
+import { isRelated } from '../value-paths.ts';
 import { type Json, jsonEquals, lazily, listOf, memberOf } from '../values/value.ts';
 import type { End, Night, TrackedFinding } from './finding-lifecycle.ts';
 import { type Finding, findingsOfEntry, shortHash, showsHidden, violationHash, violationName } from './findings.ts';

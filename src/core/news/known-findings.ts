@@ -1,5 +1,4 @@
 // Marks a report's known findings, and narrows a report to its news.
-import { isRelated } from '../changes/baseline.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import { differencesOf } from '../changes/differences.ts';
 import {
@@ -13,7 +12,7 @@ import {
 import { countVerdicts, type DriftEntry, type DriftReport, type OrphansReport } from '../documents/reports.ts';
 import { type Gap, namedGap } from '../documents/unchecked-reasons.ts';
 import { groupBy } from '../graph.ts';
-import { withoutPositions } from '../value-paths.ts';
+import { isRelated, withoutPositions } from '../value-paths.ts';
 import { dangersOf, findingsIn, isOfResource, type KnownFindings, type Life, livesOf } from './finding-lifecycle.ts';
 import {
   type Finding,

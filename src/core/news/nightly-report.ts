@@ -1,12 +1,12 @@
 // A report as the nightly job tracks it: its findings, the reads that each depends on, and the reads that failed.
 
-import { isRelated } from '../changes/baseline.ts';
 import { isDeletedMember, memberBeforeDeletion } from '../changes/deleted-members.ts';
 import { type Diagnostic, detailText, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import { lastingUsers, storedDanger } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
+import { isRelated } from '../value-paths.ts';
 import { objectOf, textAt } from '../values/value.ts';
 import type { FailedRead, FoundTonight, Night, TrackedFinding } from './finding-lifecycle.ts';
 import {

@@ -2,7 +2,7 @@
 // a live value is shown only if the playbook has declared it. The same holds for arguments and commands, and for
 // payloads: request bodies, messages and scripts.
 
-import { eachLeafBelow, type Keys, mapLeaves, memberAt, placeText } from '../value-paths.ts';
+import { eachLeafBelow, fieldKeys, isPosition, type Keys, mapLeaves, memberAt, placeText } from '../value-paths.ts';
 import { holdsHidden, REDACTED } from '../values/redaction-marks.ts';
 import { type Json, once } from '../values/value.ts';
 import type { Rendered } from './secret.ts';
@@ -64,7 +64,7 @@ function isHolder(key: string): boolean {
  */
 export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   if (keys.length > 1 && !keys.some(isHolder)) return null;
-  const fields = keys.filter((key) => !/^\d+$/.test(key));
+  const fields = fieldKeys(keys);
   const [key = '', holder = '', outer = ''] = fields.toReversed();
   const named = (name: string, path: Keys): NamedValue => {
     return { keys, name, id: [...path, name].join('.'), text: String(memberAt(root, keys)) };
@@ -131,7 +131,7 @@ export function innerValuesIn(root: Json): readonly NamedValue[] {
   const found: NamedValue[] = [];
   eachLeafBelow(root, mayHoldInner, (text, keys) => {
     if (typeof text !== 'string' || !(isInArguments(keys) || isInsideNamedValue(keys))) return;
-    const isSignature = SIGNATURE.test(keys.at(-1) ?? '') && keys.slice(-3).some((key) => /^\d+$/.test(key));
+    const isSignature = SIGNATURE.test(keys.at(-1) ?? '') && keys.slice(-3).some(isPosition);
     if (isSignature || namedValueAt(root, keys) !== null) return;
     const name = optionOf(text);
     found.push({
@@ -146,7 +146,9 @@ export function innerValuesIn(root: Json): readonly NamedValue[] {
 
 /** The keys as a dotted path with a leading dot, and without list positions. */
 function pathOf(keys: Keys): string {
-  return keys.map((key) => (/^\d+$/.test(key) ? '' : `.${key}`)).join('');
+  return fieldKeys(keys)
+    .map((key) => `.${key}`)
+    .join('');
 }
 
 /**

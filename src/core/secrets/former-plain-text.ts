@@ -4,7 +4,7 @@
 import { groupBy } from '../graph.ts';
 import type { Owned, OwnershipModel } from '../log/fold.ts';
 import { localAddress, type Step } from '../steps/step.ts';
-import { eachLeaf, mapLeaves } from '../value-paths.ts';
+import { dottedPath, eachLeaf, mapLeaves } from '../value-paths.ts';
 import { holdsHidden } from '../values/redaction-marks.ts';
 import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './env-and-header-values.ts';
@@ -103,7 +103,14 @@ class MoveFinder {
       const value = leaf as Value;
       // Compare booleans as strings, because a fact records a variable's `true` as the string "true".
       if (!isUnknown(value)) return typeof leaf === 'boolean' ? String(leaf) : leaf;
-      unknownPaths.push(keys.join('.').replace(/\.\d+(?=\.|$)|\.(name|key)$/g, ''));
+      unknownPaths.push(
+        dottedPath(
+          keys
+            .join('.')
+            .replace(/\.(name|key)$/, '')
+            .split('.'),
+        ),
+      );
       return namesSecret(value) ? 'secret' : '';
     });
     return { input: input as Json, unknownPaths };

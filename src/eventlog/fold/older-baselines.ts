@@ -1,9 +1,10 @@
 // A baseline leaves out empty values, so it can't show whether a field was empty or was never read. For a field that
 // a later release began to watch, only the version in its row tells.
 
-import { EMPTY_OBJECT, isAtOrBelow } from '../../core/changes/baseline.ts';
+import { EMPTY_OBJECT } from '../../core/changes/baseline.ts';
 import { unwatchedFields } from '../../core/changes/late-fields.ts';
 import { type Baseline, type FieldMemory, type ProviderFact, UNRECORDED } from '../../core/log/facts.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { listOf } from '../../core/values/value.ts';
 
 let urnStarts: readonly string[] | undefined;

@@ -13,7 +13,7 @@ import {
   redactedPlaces,
 } from '../../core/secrets/secret-keys.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/value-paths.ts';
+import { eachLeaf, fieldKeys, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/value-paths.ts';
 import { isHidden, isNamedMark, namedMark, REDACTED } from '../../core/values/redaction-marks.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';
 import { withRecordedDiagnostics } from './diagnostics.ts';
@@ -159,7 +159,9 @@ export function restorer(steps: readonly Step[]): (recorded: Json) => Json {
 
 /** Without the indexes of lists, because a live list may have another order. */
 function pathOf(keys: Keys): string {
-  return keys.map((key) => (/^\d+$/.test(key) ? '' : `.${key}`)).join('');
+  return fieldKeys(keys)
+    .map((key) => `.${key}`)
+    .join('');
 }
 
 function leavesOf(value: Json): readonly Rendered[] {

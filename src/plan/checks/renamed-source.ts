@@ -1,12 +1,11 @@
 // A new resource's name is unknown until the apply, but it is certain to differ from that of an older one.
 
 import { ANOTHER_NAME } from '../../core/advised-edits.ts';
-import { isRelated } from '../../core/changes/baseline.ts';
 import { differencesOf, type LeafDiff } from '../../core/changes/differences.ts';
 import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
-import { eachLeaf, withoutPositions } from '../../core/value-paths.ts';
+import { dottedPath, eachLeaf, isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { type Json, unknownsIn } from '../../core/values/value.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
 
@@ -39,7 +38,7 @@ function takesResultOf({ address }: PlannedStep, field: LeafDiff, { desired }: S
   return unknownsIn(desired).some(
     ({ path, unknown }) =>
       unknown.refs.some((ref) => ref.address === address && NAMING_RESULT.test(ref.path)) &&
-      isRelated(path.replace(/\.\d+(?=\.|$)/g, ''), withoutPositions(field.path)),
+      isRelated(dottedPath(path.split('.')), withoutPositions(field.path)),
   );
 }
 

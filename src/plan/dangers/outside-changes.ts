@@ -1,11 +1,12 @@
 // "Outside changes undone" is the overlap of two comparisons with one live resource: the step's, and the last apply's.
 // The provider makes both, so this file pairs no list elements and knows no normalised values.
-import { isAtOrBelow, isEmptyMark, isRelated } from '../../core/changes/baseline.ts';
+import { isEmptyMark } from '../../core/changes/baseline.ts';
 import type { Change, ElementChanges, UnmanagedField } from '../../core/changes/change.ts';
 import type { Danger } from '../../core/changes/dangers.ts';
 import { differencesOf, isModifier, type LeafDiff } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { inlineValue, isLongText } from '../../core/text/inline-value.ts';
+import { isAtOrBelow, isRelated } from '../../core/value-paths.ts';
 import { holdsHidden, isHidden } from '../../core/values/redaction-marks.ts';
 import {
   canonicalJson,

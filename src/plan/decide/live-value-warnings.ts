@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isCollection } from '../../core/secrets/secret.ts';
-import { memberAt, withoutPositions } from '../../core/value-paths.ts';
+import { dottedPath, isAtOrBelow, memberAt, withoutPositions } from '../../core/value-paths.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -33,6 +33,5 @@ function isAboutKeptValue({ inPlaybook }: Diagnostic, { item, diff, live }: Step
   if (root !== 'input' || keys.length === 0 || isCollection(memberAt(item.step.input, keys))) return false;
   const leaves = live?.change.leaves ?? [];
   const changed = leaves.length > 0 ? leaves.map((leaf) => withoutPositions(leaf.path)) : Object.keys(diff);
-  const field = `${keys.filter((key) => !/^\d+$/.test(key)).join('.')}.`;
-  return !changed.some((other) => field.startsWith(`${other}.`));
+  return !changed.some((other) => isAtOrBelow(dottedPath(keys), other));
 }

@@ -1,11 +1,11 @@
 // `--revert`: plans a step again, as if it also declared the baseline's value of each changed undeclared field.
 
-import { dangerousValues, isRelated, undoOfChanges, whyUnknown } from '../../core/changes/baseline.ts';
+import { dangerousValues, undoOfChanges, whyUnknown } from '../../core/changes/baseline.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { FormerValue, Irreversible, Reversal } from '../../core/changes/reverts.ts';
 import { type Diagnostic, detailText, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
 import { reasonText } from '../../core/steps/hold-reasons.ts';
-import { memberAt, withValue } from '../../core/value-paths.ts';
+import { isRelated, memberAt, withValue } from '../../core/value-paths.ts';
 import { canonicalJson, displayObject, isKnown, isUnknown, type Value } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { judgeOf } from '../facts/baselines.ts';

@@ -1,11 +1,12 @@
 // A plan's view of the undeclared fields that have changed since the baseline. It needs no read beyond the step's own.
 
-import { differencesSince, isRelated, type UndeclaredFields } from '../../core/changes/baseline.ts';
+import { differencesSince, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { advice, infra, PLAYBOOK } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
+import { isRelated } from '../../core/value-paths.ts';
 import { displayObject } from '../../core/values/value.ts';
 import { namesakeOf } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';

@@ -3,7 +3,7 @@
 
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
-import { memberAt } from '../../core/value-paths.ts';
+import { isAtOrBelow, isPosition, isRelated, memberAt } from '../../core/value-paths.ts';
 import {
   display,
   displayObject,
@@ -29,25 +29,21 @@ import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
  */
 export function stableResults({ live, diff, desired, item: { spec } }: DecidedStep) {
   const changed = differencesOf({ diff, leaves: live?.change.leaves }).map(({ path }) => path.replace(/\[.*/, ''));
-  const isTouched = (path: string) => changed.some((one) => isWithin(one, path) || isWithin(path, one));
+  const isTouched = (path: string) => changed.some((one) => isRelated(one, path));
   const declared = displayObject(desired);
   return (keys: readonly string[]): Json | undefined => {
     const value = keys.length === 0 ? undefined : memberAt(live?.resource ?? null, keys);
     if (value === undefined) return undefined;
     const path = keys.join('.');
-    const [, causes] = Object.entries(spec.stableResults ?? {}).find(([stable]) => isWithin(path, stable)) ?? [];
+    const [, causes] = Object.entries(spec.stableResults ?? {}).find(([stable]) => isAtOrBelow(path, stable)) ?? [];
     if (causes !== undefined) return causes.some(isTouched) ? undefined : value;
     // A value in a list is not stable if the update touches that path, because elements may move. A whole map is stable
     // only if it equals the declared map, because the cloud may add members to it.
-    const mayMove = keys.some((key) => /^\d+$/.test(key)) && isTouched(path);
+    const mayMove = keys.some(isPosition) && isTouched(path);
     const isAsDeclared = !mayMove && jsonEquals(value, memberAt(declared, keys));
     const isFixed = typeof value !== 'object' && spec.fieldMarks?.isFixed?.(keys) === true;
     return isAsDeclared || (isFixed && !isTouched(path)) ? value : undefined;
   };
-}
-
-function isWithin(path: string, outer: string): boolean {
-  return path === outer || path.startsWith(`${outer}.`);
 }
 
 /**

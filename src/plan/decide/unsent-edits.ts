@@ -19,7 +19,7 @@ import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import type { FieldRule, PresentObservation } from '../../core/steps/action-spec.ts';
 import { reasonText } from '../../core/steps/hold-reasons.ts';
-import { memberAt } from '../../core/value-paths.ts';
+import { isPosition, memberAt } from '../../core/value-paths.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { isCreate } from '../facts/creation-keys.ts';
 import { newestEntry } from '../facts/log-entries.ts';
@@ -134,7 +134,7 @@ function byFieldRules(
 
 function writtenPath({ keys }: InputEdit): string {
   return keys
-    .map((key) => (/^\d+$/.test(key) ? `[${key}]` : `.${key}`))
+    .map((key) => (isPosition(key) ? `[${key}]` : `.${key}`))
     .join('')
     .replace(/^\.@?/, '');
 }

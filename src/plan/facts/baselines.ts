@@ -4,7 +4,6 @@ import {
   dangerousValues,
   differencesSince,
   type FindUndeclared,
-  isAtOrBelow,
   isMovedByCloud,
   type Judge,
   PRESENT,
@@ -18,6 +17,7 @@ import { driftFrom } from '../../core/changes/diff.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { Baseline, ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { jsonEquals, omit } from '../../core/values/value.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
 import { undeclaredDifferences, withOpenChanges } from './unresolved-drift.ts';

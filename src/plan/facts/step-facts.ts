@@ -1,4 +1,4 @@
-import { type FindUndeclared, isAtOrBelow } from '../../core/changes/baseline.ts';
+import type { FindUndeclared } from '../../core/changes/baseline.ts';
 import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
 import { withoutReverted } from '../../core/changes/reverts.ts';
 import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
@@ -9,6 +9,7 @@ import type { Declaration } from '../../core/steps/action-spec.ts';
 import type { LabelOwnership } from '../../core/steps/catalogue.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { localAddress } from '../../core/steps/step.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import {
   displayObject,

@@ -1,13 +1,12 @@
 // A new password or key may miss some of its users. That blocks nothing, because a leaked password can't wait.
 
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { advice, distinctHints, type Hint, joinHints, sentence } from '../../core/command-hints.ts';
 import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { MissedVersion, SecretReader } from '../../core/steps/catalogue.ts';
-import { eachLeaf, placeText, withoutPositions } from '../../core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, placeText, withoutPositions } from '../../core/value-paths.ts';
 import { withDeclared } from '../../core/values/declared-results.ts';
 import { lazily, listAt, objectOf, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/identity/step-resources.ts';

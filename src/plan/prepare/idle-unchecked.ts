@@ -1,11 +1,10 @@
 // A provider judges one step at a time. But an entry of `unchecked` is written once, for all rounds of a loop, all uses
 // of a module and all stacks.
 
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { memberAt } from '../../core/value-paths.ts';
+import { dottedPath, isAtOrBelow, memberAt } from '../../core/value-paths.ts';
 import { canonicalJson, display, listAt } from '../../core/values/value.ts';
 
 const isIdleNote = ({ code }: Diagnostic) => code === 'UNCHECKED_UNUSED';
@@ -36,7 +35,6 @@ function omitsValue({ positions, input }: Step, entry: string): boolean {
   const values = display(input);
   return [...positions.keys()].some((written) => {
     const [root, ...keys] = written.split('.');
-    const path = keys.filter((key) => !/^\d+$/.test(key)).join('.');
-    return root === 'input' && isAtOrBelow(path, entry) && memberAt(values, keys) === undefined;
+    return root === 'input' && isAtOrBelow(dottedPath(keys), entry) && memberAt(values, keys) === undefined;
   });
 }

@@ -5,6 +5,7 @@ import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { type Misfit, misfit, type ResultShape } from '../../core/steps/result-shape.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { nearest } from '../../core/text/did-you-mean.ts';
+import { isPosition } from '../../core/value-paths.ts';
 
 type Keys = readonly string[];
 
@@ -24,7 +25,6 @@ const membersOf = (shape: ResultShape | undefined) => (typeof shape === 'object'
 const plain = (key: string) => key.replaceAll('_', '').toLowerCase();
 const wordsOf = (key: string) =>
   key.split(/_|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase().replace(/e?s+(?:es)?$/, ''));
-const isPosition = (key: string) => /^\d+$/.test(key);
 const pathText = (keys: Keys) =>
   keys
     .map((key) => (isPosition(key) ? `[${key}]` : `.${key}`))

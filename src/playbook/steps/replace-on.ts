@@ -1,10 +1,9 @@
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { shortList } from '../../core/diagnostics.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
-import { eachLeaf, placeText, withoutPositions } from '../../core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, placeText, withoutPositions } from '../../core/value-paths.ts';
 import { listAt } from '../../core/values/value.ts';
 import type { Renderer } from '../render/render.ts';
 import { TOOL_KEYS } from '../syntax/keys.ts';

@@ -1,28 +1,15 @@
-import { isRelated } from '../../core/changes/baseline.ts';
 import type { Sides } from '../../core/changes/dangers.ts';
 import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
-import { valueAt } from '../../core/value-paths.ts';
+import { type FoundValue, isRelated, itemsAt, valueAt } from '../../core/value-paths.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
-import {
-  isJsonObject,
-  type Json,
-  type JsonObject,
-  jsonEquals,
-  listOf,
-  objectOf,
-  omit,
-} from '../../core/values/value.ts';
+import { type Json, type JsonObject, jsonEquals, listOf, objectOf, omit } from '../../core/values/value.ts';
 import { amountOf, containsPorts, containsRange, type Ports, selectsNoMore } from './access-narrowing.ts';
 
 // The rules from which a kind says which of its values and changes are dangerous.
 
 /** A value at a path. A path through a list has one for each element. */
-interface Occurrence {
-  readonly value: Json;
-  /** The objects around it, outermost first. */
-  readonly holders: readonly JsonObject[];
-}
+type Occurrence = Omit<FoundValue, 'keys'>;
 
 /** Use `ofField` for a text that starts with its field, so that a short report can leave the values out. */
 export type DangerText = DangerWords | string;
@@ -57,7 +44,7 @@ export function fieldDangers(rules: DangerRules, before: JsonObject, after: Json
       .flat()
       .filter(({ needsBothSides }) => hasBothSides || !needsBothSides)
       .flatMap(({ kind, isRelative, find }) => {
-        const findings = find(path, occurrences(before, keys), occurrences(after, keys), [before, after]);
+        const findings = find(path, itemsAt(before, keys), itemsAt(after, keys), [before, after]);
         return findings.map((one) => ({ kind, path, ...wordsOf(one), ...(isRelative && { isRelative }) }));
       });
   });
@@ -80,13 +67,6 @@ export function hasChoices(rules: DangerRules | undefined, path: string): boolea
   return [rules?.[path] ?? []].flat().some((rule) => rule.hasChoices === true);
 }
 
-function occurrences(value: Json, keys: readonly string[], holders: readonly JsonObject[] = []): readonly Occurrence[] {
-  if (Array.isArray(value)) return value.flatMap((item: Json) => occurrences(item, keys, holders));
-  const [key, ...rest] = keys;
-  if (key === undefined) return value === null ? [] : [{ value, holders }];
-  return isJsonObject(value) ? occurrences(value[key] ?? null, rest, [...holders, value]) : [];
-}
-
 /**
  * Judges each element of a top-level list by itself, so that one which stays safe hides no other's danger. An element
  * that comes or goes is not updated. A rule that also judges creates still reads the whole list.
@@ -98,7 +78,7 @@ export function inEachElement(list: string, key: string, rule: DangerRule): Dang
     const [before = [], after = []] = sides.map((fields) => listOf(fields[list]).map(objectOf));
     return before.flatMap((had) => {
       const has = after.find((element) => String(element[key]) === String(had[key]));
-      return has === undefined ? [] : rule.find(path, occurrences(had, keys), occurrences(has, keys), [had, has]);
+      return has === undefined ? [] : rule.find(path, itemsAt(had, keys), itemsAt(has, keys), [had, has]);
     });
   };
   return { ...rule, find };

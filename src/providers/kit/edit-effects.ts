@@ -3,7 +3,7 @@
 import type { Leaf } from '../../core/changes/change.ts';
 import type { Hint } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { valueAt, withoutPositions } from '../../core/value-paths.ts';
+import { isAtOrBelow, isBelow, valueAt, withoutPositions } from '../../core/value-paths.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 
 /** `code` is the plan's warning, and `trait` the words of `explain`. An effect without a code needs no warning. */
@@ -78,10 +78,10 @@ export function effectTraits(effects: readonly EditEffect[], path: string): stri
 function isCause(effect: EditEffect, { path, actual }: EditedValue, { before }: UpdateSides): boolean {
   if (effect.sort !== 'lasting default') return covers(effect, path);
   if (covers(effect, path)) return Boolean(actual);
-  return effect.fields.some((field) => field.startsWith(`${path}.`) && Boolean(valueAt(before, field)));
+  return effect.fields.some((field) => isBelow(field, path) && Boolean(valueAt(before, field)));
 }
 
 function covers({ fields }: EditEffect, path: string): boolean {
   const withoutElements = withoutPositions(path);
-  return fields.some((field) => `${withoutElements}.`.startsWith(`${field}.`));
+  return fields.some((field) => isAtOrBelow(withoutElements, field));
 }

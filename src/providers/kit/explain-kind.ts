@@ -4,8 +4,9 @@ import * as z from 'zod/mini';
 import { failure } from '../../core/diagnostics.ts';
 import type { ExampleStep, Explanation } from '../../core/documents/reports.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { itemsAt } from '../../core/value-paths.ts';
 import { CONVERSION } from '../../core/values/json-schema.ts';
-import { isJsonObject, type Json, type JsonObject, lazily } from '../../core/values/value.ts';
+import { type JsonObject, lazily, objectOf } from '../../core/values/value.ts';
 import type { InputField } from './inputs.ts';
 
 type Example = Pick<Explanation, 'example' | 'example_steps'>;
@@ -32,21 +33,13 @@ export function exampleOf(step: ExampleStep, needed: readonly ExampleStep[] = []
  * at `path`.
  */
 export function inOrderOfUse(rows: Rows, example: JsonObject | null, path: readonly string[] = []): Rows {
-  const used = keysAt(example, path);
+  const used = itemsAt(example, path).flatMap(({ value }) => Object.keys(objectOf(value)));
   const isRequired = ({ traits }: Rows[number]) => traits.some((trait) => trait.startsWith('required'));
   const place = ({ name }: Rows[number]) => {
     const index = used.indexOf(name.replace(/.*\./, ''));
     return index === -1 ? used.length : index;
   };
   return rows.toSorted((a, b) => Number(isRequired(b)) - Number(isRequired(a)) || place(a) - place(b));
-}
-
-/** The keys of the object at `path`, or of all the objects in a list there. */
-function keysAt(value: Json | undefined, path: readonly string[]): string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => keysAt(item, path));
-  if (!isJsonObject(value)) return [];
-  const [key, ...rest] = path;
-  return key === undefined ? Object.keys(value) : keysAt(value[key], rest);
 }
 
 /** The input of `kind` at a path through objects and lists. Throws DiagnosticError. */

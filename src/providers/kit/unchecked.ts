@@ -1,9 +1,9 @@
 // The messages about the step key `unchecked`, which lets input through that is newer than a cloud's tables.
 
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { InputProblem, PresentObservation } from '../../core/steps/action-spec.ts';
 import { editDistance, nearest } from '../../core/text/did-you-mean.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import type { WriteOperation } from '../write-records.ts';
 import { about } from './linking.ts';
 

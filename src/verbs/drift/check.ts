@@ -1,4 +1,3 @@
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { Change, Differing, UnmanagedField } from '../../core/changes/change.ts';
 import { dangersOfPastChange } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
@@ -14,7 +13,7 @@ import { isHarmless } from '../../core/secrets/harmless-values.ts';
 import type { ReportFilter } from '../../core/secrets/report-filter.ts';
 import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared-secrets.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/action-spec.ts';
-import { memberAt, textsIn } from '../../core/value-paths.ts';
+import { isAtOrBelow, memberAt, textsIn } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, listOf, objectOf } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';

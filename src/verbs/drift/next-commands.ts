@@ -1,5 +1,4 @@
 // The commands that undo and accept a report's changes. They do no more than the report lists.
-import { isAtOrBelow, isRelated } from '../../core/changes/baseline.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Advice, infra, PLAYBOOK, type Word } from '../../core/command-hints.ts';
 import {
@@ -17,6 +16,7 @@ import { UNSCOPED } from '../../core/log/facts.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { forbids } from '../../core/policies/findings.ts';
 import { withinStack } from '../../core/steps/address.ts';
+import { isAtOrBelow, isRelated } from '../../core/value-paths.ts';
 
 interface DriftRun {
   /** The report before `--known` or the nightly job has hidden a finding. */

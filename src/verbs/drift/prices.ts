@@ -9,6 +9,7 @@ import type { Priced } from '../../core/prices/price.ts';
 import { priceSubjects } from '../../core/prices/pricing.ts';
 import { asLastApplied, type PriceSubject } from '../../core/prices/subjects.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
+import { isPosition } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, listOf, memberOf, objectOf } from '../../core/values/value.ts';
 import type { CheckRequest } from './request.ts';
@@ -112,5 +113,5 @@ function replaced(holder: Json, [segment, ...rest]: readonly string[], value: Js
 /** A report's path names an element by its position or its key: `containers[app]`. */
 function positionIn(items: readonly Json[], segment: string): number {
   const key = segment.slice(1, -1);
-  return /^\d+$/.test(key) ? Number(key) : items.findIndex((item) => Object.values(objectOf(item)).includes(key));
+  return isPosition(key) ? Number(key) : items.findIndex((item) => Object.values(objectOf(item)).includes(key));
 }

@@ -1,12 +1,12 @@
 // Without `--stack`, `drift` covers every stack but has one playbook at most. The log has no secrets, so the other
 // stacks' are compared in a second check. Its differences are no drift: a variable may have another stack's value.
 
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { DriftEntry, DriftReport, OwnedSecret } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { secretsGap } from '../../core/secrets/uncompared-secrets.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 
 interface OtherStacks {

@@ -1,7 +1,6 @@
 // The one door for what a drift entry shows. It is passed after the real values have been compared and judged.
 // Each member has a row that says what it is, so a new member does not compile without one.
 
-import { isAtOrBelow, isRelated } from '../../core/changes/baseline.ts';
 import type { DroppedField, ElementChanges, FieldDiff, Leaf, UnmanagedField } from '../../core/changes/change.ts';
 import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
@@ -17,7 +16,7 @@ import type {
 } from '../../core/documents/reports.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { type ReportFilter, UNFILTERED } from '../../core/secrets/report-filter.ts';
-import { withoutPositions } from '../../core/value-paths.ts';
+import { isAtOrBelow, isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, jsonEquals, mapMembers, objectOf } from '../../core/values/value.ts';
 import { withoutCopies } from '../watching/state-secrets.ts';

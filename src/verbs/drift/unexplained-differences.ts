@@ -1,11 +1,10 @@
 // A plan compares the playbook with the cloud, and `drift` compares the last apply with it. A difference that both have
 // is drift. The plan's others are edits that nobody has applied.
-import { isRelated } from '../../core/changes/baseline.ts';
 import { differencesOf, type LeafDiff } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { ReportFilter } from '../../core/secrets/report-filter.ts';
-import { withoutPositions } from '../../core/value-paths.ts';
+import { isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { jsonEquals, memberOf } from '../../core/values/value.ts';
 
 /** A planned step, beside what `drift` has found of it. */

@@ -1,4 +1,3 @@
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { type Code, type Diagnostic, detailText, diagnostic, shortList } from '../../core/diagnostics.ts';
 import {
@@ -11,6 +10,7 @@ import {
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { type OpenedReader, openReader, unknownKind } from '../../ownership/cloud-readers.ts';
 import { Ownership } from '../../ownership/identity/resource-index.ts';

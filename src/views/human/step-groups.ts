@@ -1,6 +1,6 @@
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { omit } from '../../core/values/value.ts';
 import { isOfField } from '../model/details.ts';
 import type { StepEntry } from '../model/view.ts';

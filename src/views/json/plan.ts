@@ -5,6 +5,7 @@ import type { AppliedStep, ApplyReport, Plan, PlanStep } from '../../core/docume
 import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { applied, appliedStep, planned, plannedStep } from '../../core/documents/schemas/plans.ts';
 import { type Gap, isRoutineGap } from '../../core/documents/unchecked-reasons.ts';
+import { topField } from '../../core/value-paths.ts';
 import { dangerWording } from '../model/dangers.ts';
 import { gapText } from '../model/gap-words.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
@@ -63,7 +64,7 @@ export function fieldDetails({ dropped = [], leaves = [], spellings = [] }: Fiel
 
 /** Nobody has asked whether an update could change it. */
 function resetLeaf({ path, desired, actual }: Reset): Leaf {
-  return { field: path.replace(/[.[].*/s, ''), path, desired, actual, changeable: 'unknown' };
+  return { field: topField(path), path, desired, actual, changeable: 'unknown' };
 }
 
 function leafDocument({ field, path, desired, actual, changeable }: Leaf) {

@@ -1,4 +1,3 @@
-import { isRelated } from '../../core/changes/baseline.ts';
 import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { type Danger, otherStacksOf, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
@@ -9,6 +8,7 @@ import type { DriftReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import { stackList } from '../../core/steps/reason-phrases.ts';
+import { isRelated, topField } from '../../core/value-paths.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { count, escapeHint, escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
@@ -180,8 +180,7 @@ export function driftDangerLines(report: DriftReport, now: number, names?: Resou
 
 /** A text that starts with its field goes on with values. Any other says what happened, as who gained a role. */
 function withoutValues({ path, text, subject }: DescribedDanger): string {
-  const outermost = (key: string) => key.split(/[.[]/, 1).join('');
-  return path !== null && subject !== undefined && outermost(subject) === outermost(path) ? subject : text;
+  return path !== null && subject !== undefined && topField(subject) === topField(path) ? subject : text;
 }
 
 /** `quoted` has the details of the warnings that the danger repeats, with their resources as data. */

@@ -1,12 +1,11 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
-import { isRelated } from '../../core/changes/baseline.ts';
 import type { Differing, FieldDetails, Reset } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
-import { withoutPositions } from '../../core/value-paths.ts';
+import { isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import {

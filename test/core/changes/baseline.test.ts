@@ -5,7 +5,6 @@ import {
   changesSince,
   dangerousValues,
   fingerprint,
-  isAtOrBelow,
   type Judge,
   markOfText,
   omissionsOf,
@@ -92,11 +91,6 @@ test('a change that is not accepted is still a change against the new baseline',
 
 const withSetting = (setting: Omit<Setting, 'keys'>) =>
   undeclared({}, { settings: [{ keys: [setting.path], ...setting }] });
-
-test('a path covers its fields and elements, and no longer name', () => {
-  const paths = ['disk', 'disk.size', 'disk[boot]', 'disks'];
-  expect(paths.filter((path) => isAtOrBelow(path, 'disk'))).toEqual(paths.slice(0, 3));
-});
 
 test('neither the order of a set nor an element that now belongs to another step is a change', () => {
   const now = withSetting({ path: 'ports', value: [443, 80], mark: asSet([443, 80]), ofOthers: [22] });

@@ -1,6 +1,7 @@
 // Takes the changes of a plan for somebody else's, and lists those that drift would miss.
 
-import { baselineOf, changesSince, isAtOrBelow, omissionsOf } from '../../../src/core/changes/baseline.ts';
+import { baselineOf, changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
+import { isAtOrBelow } from '../../../src/core/value-paths.ts';
 import { type Json, mapMembers } from '../../../src/core/values/value.ts';
 import { kindOf } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';

@@ -3,8 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { isAtOrBelow } from '../../../src/core/changes/baseline.ts';
-import { eachLeaf, withoutPositions } from '../../../src/core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, withoutPositions } from '../../../src/core/value-paths.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { memoryIn } from '../../../src/forge/issue-memory.ts';
 import { openInstance } from '../../../src/library/instance.ts';

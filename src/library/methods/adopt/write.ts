@@ -9,7 +9,7 @@ import type { EditedValue, PlaybookEdit } from '../../../core/documents/playbook
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import { withoutPositions } from '../../../core/value-paths.ts';
+import { isRelated, withoutPositions } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, mapAt, omit } from '../../../core/values/value.ts';
 import { partialErrors } from '../../../plan/prepare/prepare.ts';
 import { acceptLiveValues } from '../../../playbook/edit/accept-live-values.ts';
@@ -201,9 +201,7 @@ function isMark(path: string, { input, commonKeys }: Step, { labels }: ProviderC
 
 /** A danger's path names no elements of lists. That of a grant is null. */
 function overlap(dangerPath: string | null, leafPath: string): boolean {
-  if (dangerPath === null) return false;
-  const [one, other] = [`${dangerPath}.`, `${withoutPositions(leafPath)}.`];
-  return one.startsWith(other) || other.startsWith(one);
+  return dangerPath !== null && isRelated(dangerPath, withoutPositions(leafPath));
 }
 
 async function loadIfValid(run: PlaybookRun, source: PlanSource, tokens: TokenOf) {

@@ -1,6 +1,7 @@
 import type { Clash, Succession } from '../../../core/steps/replacement-conflicts.ts';
+import { itemsAt } from '../../../core/value-paths.ts';
 import { overlaps, parseCidr } from '../../../core/values/cidr.ts';
-import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/values/value.ts';
+import { isJsonObject, type JsonObject, textAt } from '../../../core/values/value.ts';
 import { relativeName } from '../tables/names.ts';
 
 /** By resource type. `services/<service>/replacement-conflicts.ts` exports these as `successors`. */
@@ -49,14 +50,10 @@ export function clashing(rule: ClashRule): Succession {
 }
 
 export function valuesIn(fields: JsonObject, values: Values): readonly string[] {
-  return typeof values === 'string' ? textsAt(fields, values.split('.')) : values(fields);
-}
-
-function textsAt(value: Json | undefined, keys: readonly string[]): readonly string[] {
-  if (Array.isArray(value)) return value.flatMap((item: Json) => textsAt(item, keys));
-  const [key, ...rest] = keys;
-  if (key !== undefined) return isJsonObject(value) ? textsAt(value[key], rest) : [];
-  return value == null || value === '' || isJsonObject(value) ? [] : [String(value)];
+  if (typeof values !== 'string') return values(fields);
+  return itemsAt(fields, values.split('.')).flatMap(({ value }) =>
+    value === '' || isJsonObject(value) ? [] : String(value),
+  );
 }
 
 /** The field's values, or Google's default for it. */

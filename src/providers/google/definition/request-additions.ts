@@ -1,10 +1,10 @@
 // The options and members of a request that are not the step's planned fields. A plan names each one, unless a table
 // says that it changes nothing. So one that nobody has thought about is shown.
 
-import { isAtOrBelow } from '../../../core/changes/baseline.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ChangeContext } from '../../../core/steps/action-spec.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
+import { isAtOrBelow } from '../../../core/value-paths.ts';
 import { displayObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { ApiRequest } from '../transport/client.ts';
 

@@ -1,5 +1,5 @@
-import { isAtOrBelow } from '../../../core/changes/baseline.ts';
 import type { FieldGrant } from '../../../core/changes/field-dangers.ts';
+import { isAtOrBelow } from '../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { implies } from '../../kit/access-narrowing.ts';
 import { isDescriptive } from '../../kit/dangers.ts';

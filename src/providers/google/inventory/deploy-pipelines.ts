@@ -1,5 +1,5 @@
 // Tells which pipeline deploys a resource. A kind's `deploys` rule has the fields that a deploy sets.
-import { hasPath, valueAt } from '../../../core/value-paths.ts';
+import { hasPath, isBelow, valueAt } from '../../../core/value-paths.ts';
 import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import type { ListedStep } from '../definition/listing.ts';
 import type { Rules } from '../generic/model/kind-rules.ts';
@@ -32,7 +32,7 @@ export function pipelineSince(before: JsonObject, live: JsonObject): string | nu
 
 /** Whether the label at this path of the live resource is a pipeline's mark or stamp. */
 export function isPipelineLabel(path: string, live: JsonObject): boolean {
-  const labels = LABELS.find((one) => path.startsWith(`${one}.`));
+  const labels = LABELS.find((one) => isBelow(path, one));
   if (labels === undefined) return false;
   const key = path.slice(labels.length + 1);
   const label = `${key}=${objectOf(valueAt(live, labels))[key]}`;

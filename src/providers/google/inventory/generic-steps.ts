@@ -1,7 +1,7 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { mapLeaves, valueAt } from '../../../core/value-paths.ts';
+import { isBelow, mapLeaves, valueAt } from '../../../core/value-paths.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -125,7 +125,7 @@ function settableFields(type: string, body: JsonObject, { schema, rules }: Resou
 }
 
 function isSettable({ isOutputOnly, isDeclarable, path, rules }: Field): boolean {
-  return !isOutputOnly || (isDeclarable && rules.import.keeps?.some((top) => path.startsWith(`${top}.`)) === true);
+  return !isOutputOnly || (isDeclarable && rules.import.keeps?.some((top) => isBelow(path, top)) === true);
 }
 
 /** A machine takes `initializeParams` as input only, but a template, which shares the type, keeps them. */

@@ -2,9 +2,9 @@
 // resource gets none.
 
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import { type Keys, memberAt, withoutPositions } from '../../../core/value-paths.ts';
+import { isRelated, itemsAt, type Keys, memberAt, withoutPositions } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
-import { isMap, jsonEquals, objectOf, type Value, type ValueObject } from '../../../core/values/value.ts';
+import { jsonEquals, objectOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 
 /** A value inside a resource. */
 export interface FieldValue {
@@ -15,23 +15,11 @@ export interface FieldValue {
   readonly around: readonly ValueObject[];
 }
 
-/** The values at a dotted path without list positions. A list gives each of its elements. */
-export function valuesAt(fields: ValueObject, path: string): FieldValue[] {
-  return valuesAtKeys({ path: [], value: fields, around: [] }, path.split('.'));
-}
-
-function valuesAtKeys({ path, value, around }: FieldValue, keys: Keys): FieldValue[] {
-  if (Array.isArray(value))
-    return value.flatMap((item, at) => valuesAtKeys({ path: [...path, `${at}`], value: item, around }, keys));
-  const [key, ...rest] = keys;
-  if (key === undefined) return value === null ? [] : [{ path, value, around }];
-  if (!isMap(value) || !Object.hasOwn(value, key)) return [];
-  return valuesAtKeys({ path: [...path, key], value: value[key] ?? null, around: [...around, value] }, rest);
-}
-
-/** Those of the step's `valuesAt` that it writes anew. A secret is left out, and an unknown value is not. */
+/** The items at a dotted path that the step writes anew. A secret is left out, and an unknown value is not. */
 export function newValuesAt(step: NamingStep, path: string): FieldValue[] {
-  return valuesAt(step.desired, path).filter((one) => !isHidden(one.value) && writesAnew(step, one.path));
+  return itemsAt(step.desired, path.split('.'))
+    .map(({ keys, value, holders }) => ({ path: keys, value, around: holders }))
+    .filter((one) => !isHidden(one.value) && writesAnew(step, one.path));
 }
 
 /**
@@ -44,11 +32,11 @@ export function writesAnew({ write, live, desired }: NamingStep, path: Keys): bo
   const [top = ''] = path;
   if (!Object.hasOwn(diff, top)) return false;
   const keys = path.filter((_, at) => !Array.isArray(memberAt(desired, path.slice(0, at))));
-  const field = `${keys.join('.')}.`;
-  const changed = leaves.filter((leaf) => leaf.field === top).map((leaf) => `${withoutPositions(leaf.path)}.`);
-  if (changed.length > 0 && !changed.some((other) => other.startsWith(field) || field.startsWith(other))) return false;
+  const field = keys.join('.');
+  const changed = leaves.filter((leaf) => leaf.field === top).map((leaf) => withoutPositions(leaf.path));
+  if (changed.length > 0 && !changed.some((other) => isRelated(other, field))) return false;
   const value = memberAt(desired, path);
-  const before = valuesAtKeys({ path: [], value: objectOf(live.resource), around: [] }, keys);
+  const before = itemsAt(objectOf(live.resource), keys);
   return !before.some((old) => isSame(old.value, value));
 }
 

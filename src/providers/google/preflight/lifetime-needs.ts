@@ -1,6 +1,6 @@
 // The access that each step needs from its create to its prune. Unlike a preflight, this knows only the playbooks.
 import type { AccessStep } from '../../../core/documents/pipeline-access.ts';
-import { isMap, type Value } from '../../../core/values/value.ts';
+import { valuesAt } from '../../../core/value-paths.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { actionNamed, kindOf } from '../actions.ts';
 import { EVERY_WRITE } from '../definition/preflight-rules.ts';
@@ -138,15 +138,9 @@ function furtherWrites(write: PlannedWrite): readonly string[] {
   const setters = Object.entries(own)
     .filter(([, { sets = '' }]) => sets in resource.fields)
     .flatMap(([method]) => permissionFor(service, collectionsIn(pattern), method.slice(1)) ?? []);
-  const others = otherMethodsOf(write).filter(({ field }) => declares(write.desired, field.split('.')));
+  const isDeclared = (field: string) => valuesAt(write.desired, field.split('.')).some(({ value }) => value !== null);
+  const others = otherMethodsOf(write).filter(({ field }) => isDeclared(field));
   const methods = [...setters, ...others.map(({ permission }) => permission)];
   if (preflightRulesOf(service).runsAsAccount !== true) return methods;
   return [...methods, ...permissionsToActAs(write.declaration.action.resourceType, resource.fields)];
-}
-
-function declares(value: Value | undefined, keys: readonly string[]): boolean {
-  const [key, ...rest] = keys;
-  if (key === undefined) return value != null;
-  if (Array.isArray(value)) return value.some((element) => declares(element, keys));
-  return isMap(value) && declares(value[key], rest);
 }

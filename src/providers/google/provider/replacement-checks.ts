@@ -3,7 +3,7 @@ import { advice, type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/action-spec.ts';
 import { phrase } from '../../../core/steps/reason-phrases.ts';
-import { valueAt } from '../../../core/value-paths.ts';
+import { topField, valueAt } from '../../../core/value-paths.ts';
 import {
   displayObject,
   isJsonObject,
@@ -131,8 +131,7 @@ function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagn
   const sent = { name, ...next.fields, ...objectOf(createWrite(next).build({ name, body: {} }).body) };
   const needed = [...requiredPaths(next.schema, sent), ...(rules.needs ?? [])];
   // Google's documents mark too many fields as required. One that the old resource lacks is not.
-  const isUnreadable = (path: string) =>
-    !next.schema.has(path.replace(/\..*/, '')) || next.schema.atPath(path).isWriteOnly;
+  const isUnreadable = (path: string) => !next.schema.has(topField(path)) || next.schema.atPath(path).isWriteOnly;
   const isUsed = (path: string) => valueAt(live, path) != null || isUnreadable(path);
   const missing = [...new Set(needed)].filter((path) => valueAt(sent, path) == null && isUsed(path)).join(', ');
   if (missing === '') return [];

@@ -1,6 +1,6 @@
 // Leaves out the values that Google gives a resource unasked. A default of Terraform's provider alone stays.
 
-import { hasPath } from '../../../core/value-paths.ts';
+import { hasPath, topField } from '../../../core/value-paths.ts';
 import {
   displayObject,
   isKnown,
@@ -51,7 +51,7 @@ export function withoutDefaults(tool: ValueObject, reserved: ReadonlyMap<string,
     const isLeftOut = (value: Value, inner: Field) =>
       isKnown(value) &&
       !inner.isNewer &&
-      !identifying.includes(inner.path.replace(/\..*/, '')) &&
+      !identifying.includes(topField(inner.path)) &&
       (isPicked?.(value, inner) || goesWithoutSaying(value, inner, { holder, resource: shown }));
     const kept = Object.entries(members).flatMap(([key, member]) => {
       const inner = field.at(key);

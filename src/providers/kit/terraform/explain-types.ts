@@ -4,6 +4,7 @@ import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { TerraformWords, UnknownWord } from '../../../core/documents/terraform-equivalents.ts';
 import type { ActionOfType } from '../../../core/steps/action-tables.ts';
 import { didYouMean, nearestFew } from '../../../core/text/did-you-mean.ts';
+import { dottedPath } from '../../../core/value-paths.ts';
 import { type Argument, argumentAt, pathsOf } from './arguments.ts';
 
 /** The actions and keys that the importer translates a type to. */
@@ -111,7 +112,7 @@ function impliedInput({ authoritative, isRegional }: ActionOfType): string {
 
 function argumentHint(dictionary: Dictionary, action: string, path: readonly string[]): Hint | null {
   const argument = path.at(-1) ?? '';
-  const holder = ['input', ...path.slice(0, -1).filter((key) => !/^\d+$/.test(key))].join('.');
+  const holder = dottedPath(['input', ...path.slice(0, -1)]);
   const kindOf = (name: string) => name.replace(/\.\w+$/, '');
   for (const type of dictionary.typesWith(argument, action).toSorted((a, b) => a.length - b.length)) {
     const counterpart = dictionary.counterpartOf(type);

@@ -1,7 +1,7 @@
 // The top-level keys that cloud-init documents, and the secrets that they can hold.
 import { hasLiteralSecret } from '../../../core/secrets/literal-secrets.ts';
 import { isPublicText, isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
-import { eachLeaf } from '../../../core/value-paths.ts';
+import { dottedPath, eachLeaf } from '../../../core/value-paths.ts';
 import { type Json, listOf } from '../../../core/values/value.ts';
 
 /** Released versions accept these with any content, so they are not searched for secrets. */
@@ -39,7 +39,7 @@ export function holdsSecret(key: string, value: Json): boolean {
   // A command may be a list of arguments.
   let isFound = listOf(value).some((command) => hasLiteralSecret(listOf(command).join(' ')));
   eachLeaf({ [key]: value }, (leaf, keys) => {
-    isFound ||= isSecret(String(leaf ?? ''), keys.filter((one) => !/^\d+$/.test(one)).join('.'));
+    isFound ||= isSecret(String(leaf ?? ''), dottedPath(keys));
   });
   return isFound;
 }

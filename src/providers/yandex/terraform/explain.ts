@@ -1,6 +1,7 @@
 // Describes Terraform's Yandex types for `infra explain`. It imports sample resources, and sees which inputs each
 // argument changes.
 
+import { isAtOrBelow, isBelow } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
@@ -105,7 +106,7 @@ function ofType(type: string): Counterpart | null {
     const changed = SECRET_TYPES.has(type) ? [] : changedFields(type, all, path);
     const name = path.join('.');
     const unread = Object.entries(UNREAD[kind] ?? {}).flatMap(([one, fields]) =>
-      `${one}.`.startsWith(`${name}.`) ? fields : [],
+      isAtOrBelow(one, name) ? fields : [],
     );
     const keys = [...changed, ...unread].flatMap((field) => inputKeys(definition, field));
     if (keys.length > 0) return outermost(keys).map((key) => `input.${key}`);
@@ -152,7 +153,7 @@ function inputKeys(definition: KindDefinition, field: string): readonly string[]
 }
 
 function outermost(keys: readonly string[]): readonly string[] {
-  return [...new Set(keys)].filter((key) => !keys.some((other) => key.startsWith(`${other}.`)));
+  return [...new Set(keys)].filter((key) => !keys.some((other) => isBelow(key, other)));
 }
 
 /** The paths of the live fields that the argument decides. */

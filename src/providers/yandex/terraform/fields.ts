@@ -1,10 +1,10 @@
 // Splits a state's copy of a resource as a step and its fact would: the values that are set are declared, and the
 // empty and default ones are the baseline.
 
-import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
+import { baselineOf, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { eachLeaf, type Keys, memberAt } from '../../../core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, type Keys, memberAt } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,

@@ -1,10 +1,11 @@
 // Takes out of a read the differences from a state that are nobody's change.
 
-import { isAtOrBelow, type Judge } from '../../../core/changes/baseline.ts';
+import type { Judge } from '../../../core/changes/baseline.ts';
 import type { Leaf } from '../../../core/changes/change.ts';
 import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
+import { isAtOrBelow } from '../../../core/value-paths.ts';
 import { type Json, objectOf, omit } from '../../../core/values/value.ts';
 import type { Expectation } from '../expectation.ts';
 import type { StateClaim } from './claims.ts';

@@ -1,7 +1,7 @@
-import { isAtOrBelow } from '../../../core/changes/baseline.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
 import type { DriftEntry } from '../../../core/documents/reports.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
+import { isAtOrBelow } from '../../../core/value-paths.ts';
 import type { Json } from '../../../core/values/value.ts';
 
 const HARMLESS = { verdict: 'harmless' } as const;

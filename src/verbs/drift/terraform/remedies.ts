@@ -1,11 +1,10 @@
-import { isAtOrBelow, isRelated } from '../../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
 import type { ChangedPlace, DriftEntry, DriftReport, TerraformRemedies } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { showsHidden } from '../../../core/news/findings.ts';
-import { valueAt, withoutPositions } from '../../../core/value-paths.ts';
+import { isAtOrBelow, isRelated, valueAt, withoutPositions } from '../../../core/value-paths.ts';
 import { listOf, objectOf } from '../../../core/values/value.ts';
 import type { CheckRequest } from '../request.ts';
 import type { StateClaim, StateClaims } from './claims.ts';

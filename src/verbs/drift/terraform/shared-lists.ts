@@ -1,13 +1,13 @@
 // Where resources of their own write a parent's list, the parent's copy of it is no intent. The live list is compared
 // with the parts of all states.
-import { countsIfUndeclared, isAtOrBelow, type Judge } from '../../../core/changes/baseline.ts';
+import { countsIfUndeclared, type Judge } from '../../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { type Danger, dangersBetween, described, ranked } from '../../../core/changes/dangers.ts';
 import type { DriftEntry } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
-import { memberAt, valueAt, withValue } from '../../../core/value-paths.ts';
+import { isAtOrBelow, memberAt, valueAt, withValue } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { DriftIgnore } from '../../../playbook/config/project.ts';
 import type { PlacedPart, StateClaim, StateClaims, WrittenList } from './claims.ts';

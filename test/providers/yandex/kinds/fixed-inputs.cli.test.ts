@@ -1,6 +1,6 @@
 // Somebody changes each input that infra can't update or can't read. in-place.cli.test.ts has all other inputs.
 import { expect, test } from 'vitest';
-import { isAtOrBelow } from '../../../../src/core/changes/baseline.ts';
+import { isAtOrBelow } from '../../../../src/core/value-paths.ts';
 import { objectOf } from '../../../../src/core/values/value.ts';
 import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';

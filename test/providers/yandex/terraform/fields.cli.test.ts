@@ -1,8 +1,7 @@
 // A state of each kind that a step can declare is quiet, and a change of each input is found.
 
 import { expect, test } from 'vitest';
-import { isAtOrBelow } from '../../../../src/core/changes/baseline.ts';
-import { eachLeaf, memberAt, withValue } from '../../../../src/core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, memberAt, withValue } from '../../../../src/core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals, listOf, objectOf } from '../../../../src/core/values/value.ts';
 import { type Argument, parseArguments, sampleOf } from '../../../../src/providers/kit/terraform/arguments.ts';
 import { readDocument } from '../../../../src/providers/kit/terraform/document.ts';

@@ -3,7 +3,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApplyReport, DriftReport, Plan } from '@stateless-infra/infra';
 import { expect } from 'vitest';
-import { isRelated } from '../../../../src/core/changes/baseline.ts';
+import { isRelated } from '../../../../src/core/value-paths.ts';
 import { countMarks, holdsHiddenSetting } from '../../../../src/core/values/redaction-marks.ts';
 import { type Json, jsonEquals } from '../../../../src/core/values/value.ts';
 import type { AnyCloud } from '../../../support/cloud/any-cloud.ts';

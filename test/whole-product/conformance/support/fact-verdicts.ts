@@ -1,4 +1,4 @@
-import { isAtOrBelow } from '../../../../src/core/changes/baseline.ts';
+import { isAtOrBelow } from '../../../../src/core/value-paths.ts';
 import { type Json, jsonEquals, objectOf } from '../../../../src/core/values/value.ts';
 import type { Outcome, PlannedProbe } from './fact-plans.ts';
 import type { Fact, Probe } from './fact-probes.ts';

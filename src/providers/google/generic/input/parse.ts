@@ -1,8 +1,7 @@
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
-import { valueAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { display, isKnown, isMap, omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, missingKey, scalar } from '../../../kit/inputs.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';

@@ -2,7 +2,7 @@
 
 import type { Spelled } from '../../../../core/steps/catalogue.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, withValue } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeys, type Keys, mapLeaves, memberAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, omit, textAt } from '../../../../core/values/value.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
@@ -21,8 +21,6 @@ export function withProject(text: string, own: string): string {
   return /^(?:zones|regions|global)\//.test(text) ? `projects/${projectOf(own)}/${text}` : text;
 }
 
-const withoutPositions = (keys: Keys) => keys.filter((key) => !/^\d+$/.test(key));
-
 /** `value` is for the field at `path`, as plans print it. A field that the step writes in full by choice stays so. */
 export function withShortReferences(kind: ApiKind, step: WrittenInput, path: string, value: Json): Spelled {
   const isCompleted = (field: Keys) => referenceAt(kind.rules.references, field.join('.'))?.bareId === 'completed';
@@ -37,14 +35,14 @@ export function withShortReferences(kind: ApiKind, step: WrittenInput, path: str
   const prefersFull = (field: Keys) => {
     const written: string[] = [];
     eachLeaf(step.input, (leaf, keys) => {
-      if (typeof leaf === 'string' && withoutPositions(keys).join() === field.join()) written.push(leaf);
+      if (typeof leaf === 'string' && fieldKeys(keys).join() === field.join()) written.push(leaf);
     });
     return written.every((text) => shortSpellings(text).length > 0) && written.some((text) => shortOf(field, text));
   };
   const outer = path.replace(/\[.*?\](?=$|[.[])/g, '').split('.');
   const inForm = (form: keyof Spelled) =>
     mapLeaves(value, (leaf, keys) => {
-      const field = [...outer, ...withoutPositions(keys)];
+      const field = [...outer, ...fieldKeys(keys)];
       if (typeof leaf !== 'string' || !isCompleted(field) || prefersFull(field)) return leaf;
       return shortOf(field, leaf)?.[form] ?? leaf;
     }) as Json;

@@ -1,7 +1,7 @@
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { advice, finished, type Hint, hintText, joinHints } from '../../../../core/command-hints.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
+import { isAtOrBelow } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';

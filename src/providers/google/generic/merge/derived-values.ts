@@ -1,8 +1,8 @@
 // Values that Google derives from another field. Sent back beside a new source, they would belong to the old one.
 
-import { fingerprint, isAtOrBelow, PRESENT } from '../../../../core/changes/baseline.ts';
+import { fingerprint, PRESENT } from '../../../../core/changes/baseline.ts';
 import { groupBy } from '../../../../core/graph.ts';
-import { type Keys, memberAt, withValue } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, type Keys, memberAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, memberOf, objectOf, omit, onceWeakly } from '../../../../core/values/value.ts';
 import type { Derivation, Rules } from '../model/kind-rules.ts';
 import {

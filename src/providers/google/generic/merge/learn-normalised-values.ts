@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
+import { isAtOrBelow } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
 import { contradictsDefault } from '../model/defaults.ts';
-import { isWithin } from '../write/method-for-field.ts';
 import type { MergeHistory } from './comparison.ts';
 import { type Changed, type MergeNote, ofKind } from './field-node.ts';
 
@@ -115,7 +115,7 @@ function learnSpellings(now: readonly MergeNote[], written: readonly string[], o
     .map(({ spelling }) => spelling)
     .filter(
       ({ path, answered }) =>
-        written.some((outer) => isWithin([path], outer)) && !oldTexts.includes(JSON.stringify(answered)),
+        written.some((outer) => isAtOrBelow(path, outer)) && !oldTexts.includes(JSON.stringify(answered)),
     );
 }
 
@@ -124,7 +124,7 @@ function refilled(before: readonly MergeNote[], now: readonly MergeNote[]) {
   const implied = (findings: readonly MergeNote[]) => ofKind(findings, 'changed').filter(({ isImplied }) => isImplied);
   return implied(before).flatMap((then) => {
     const { path, field } = then.node;
-    const still = implied(now).find(({ node }) => node.path === path || node.path.startsWith(`${path}.`));
+    const still = implied(now).find(({ node }) => isAtOrBelow(node.path, path));
     return still === undefined ? [] : [{ path, field, still, isUnchanged: jsonEquals(still.before, then.before) }];
   });
 }

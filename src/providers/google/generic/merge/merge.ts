@@ -1,3 +1,4 @@
+import { isBelow } from '../../../../core/value-paths.ts';
 import { isHidden, OTHER_SECRET } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -139,7 +140,7 @@ function mergeByShape(merger: Merger, node: FieldNode, declared: Json): Merged {
 
 /** Whether other steps have elements in a list inside this object. `null` then clears the object member by member. */
 function holdsEntries({ path, rules: { lists } }: Field): boolean {
-  return lists.handsOver === true && Object.keys(lists.shared ?? {}).some((list) => list.startsWith(`${path}.`));
+  return lists.handsOver === true && Object.keys(lists.shared ?? {}).some((list) => isBelow(list, path));
 }
 
 /** Whether the field is a one-time command that Google has carried out and no longer returns. */

@@ -1,5 +1,5 @@
-import { type FoundFields, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
-import { memberAt, withValue } from '../../../../core/value-paths.ts';
+import type { FoundFields, Setting } from '../../../../core/changes/baseline.ts';
+import { isAtOrBelow, memberAt, topField, withValue } from '../../../../core/value-paths.ts';
 import { type Json, listOf, once } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import { switchIn } from '../../../kit/metadata-switches.ts';
@@ -15,7 +15,7 @@ const switchesOf = once((dangers: DangerRules | undefined) =>
 export function withSwitches(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
   // Nobody can turn a switch in an immutable object, so a baseline that skips the object needs none.
   const isFixedAndSkipped = (list: string) =>
-    schema.at(list.replace(/\..*/, '')).isFixed && [...fields.skipped].some((outer) => isAtOrBelow(list, outer));
+    schema.at(topField(list)).isFixed && [...fields.skipped].some((outer) => isAtOrBelow(list, outer));
   return switchesOf(schema.rules.dangers)
     .filter(({ list }) => !isFixedAndSkipped(list))
     .reduce((known, { list, name }) => withSwitch(known, live, list, name), fields);

@@ -1,7 +1,7 @@
 // The values that a replacement resets in fields which neither the diff nor the baseline covers.
-import { isRelated, mayBeChosen } from '../../../../core/changes/baseline.ts';
+import { mayBeChosen } from '../../../../core/changes/baseline.ts';
 import type { Reset } from '../../../../core/changes/change.ts';
-import { memberAt, valueAt } from '../../../../core/value-paths.ts';
+import { isRelated, memberAt, valueAt } from '../../../../core/value-paths.ts';
 import { displayObject, type Json, jsonEquals, listOf, memberOf, omit } from '../../../../core/values/value.ts';
 import { Field } from '../model/field.ts';
 import type { Resource } from '../model/resource.ts';

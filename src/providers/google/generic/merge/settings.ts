@@ -1,7 +1,6 @@
 import {
   asSet,
   EMPTY_OBJECT,
-  isAtOrBelow,
   isEmptyMark,
   markOfText,
   PRESENT,
@@ -18,7 +17,7 @@ import {
   optionOf,
   pairName,
 } from '../../../../core/secrets/env-and-header-values.ts';
-import { type Keys, mapLeaves, memberAt } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, type Keys, mapLeaves, memberAt } from '../../../../core/value-paths.ts';
 import { hiddenOption, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,

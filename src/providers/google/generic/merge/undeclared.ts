@@ -1,4 +1,4 @@
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
+import { isAtOrBelow } from '../../../../core/value-paths.ts';
 import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, objectOf } from '../../../../core/values/value.ts';
 import { isAppliedSwitch } from './empty-values.ts';

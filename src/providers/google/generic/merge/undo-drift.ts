@@ -1,6 +1,6 @@
 // Says what a step would have to declare to put a changed undeclared field back.
 
-import { type FoundFields, isAtOrBelow, isEmptyMark } from '../../../../core/changes/baseline.ts';
+import { type FoundFields, isEmptyMark } from '../../../../core/changes/baseline.ts';
 import {
   type FormerValue,
   type Irreversible,
@@ -11,7 +11,7 @@ import {
 } from '../../../../core/changes/reverts.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts';
-import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
 import { displacedDefault, isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';

@@ -1,8 +1,7 @@
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Change } from '../../../../core/changes/change.ts';
 import { type InputEdit, LEFT_AS_IT_IS, touches, type Unsent } from '../../../../core/changes/edits-since-apply.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
-import { memberAt } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, memberAt } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, listOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 import { writesAround } from '../model/requests.ts';

@@ -1,7 +1,7 @@
 // Finds the values that have changed in an undeclared field, and says what the verdict needs to know of each.
-import { type ChangedField, isAtOrBelow, isEmptyMark, isRelated } from '../../../../core/changes/baseline.ts';
+import { type ChangedField, isEmptyMark } from '../../../../core/changes/baseline.ts';
 import type { ValueChange } from '../../../../core/changes/drift-verdict.ts';
-import { memberAt } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, isRelated, memberAt } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   canonicalJson,

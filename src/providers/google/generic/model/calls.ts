@@ -1,5 +1,5 @@
 import { groupBy } from '../../../../core/graph.ts';
-import { withValue } from '../../../../core/value-paths.ts';
+import { isPosition, withValue } from '../../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
@@ -97,7 +97,7 @@ export function namingCleared(element: JsonObject, { changes }: FieldEdit, at: r
       .filter(({ node, after }) => after === null && at.every((key, depth) => node.keys[depth] === key))
       .map(({ node, before }) => ({ keys: node.keys.slice(at.length), before }))
       // A list is sent whole, and a removed element is no member.
-      .filter(({ keys }) => keys.length > 0 && !keys.some((key) => /^\d+$/.test(key)))
+      .filter(({ keys }) => keys.length > 0 && !keys.some(isPosition))
       .reduce((named, { keys, before }) => withValue(named, keys, emptyLike(before)), element)
   );
 }

@@ -1,4 +1,5 @@
 import { append } from '../../../../core/graph.ts';
+import { isAtOrBelow, isRelated } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, onceWeakly } from '../../../../core/values/value.ts';
 import type { Collection } from './collections.ts';
 import type { Rules } from './kind-rules.ts';
@@ -200,12 +201,12 @@ export class Field {
     if (this.isFixed || this.isUncertain) return false;
     if (this.hasOwnMethod || (rules.changes.knownInDepth === true && this.#isUpdatedByProvider)) return true;
     const listed = this.collection.update === undefined ? [] : (this.#listedPaths ?? ['labels']);
-    return [...listed, ...changeableByRule(rules)].some((other) => isWithin(path, other));
+    return [...listed, ...changeableByRule(rules)].some((other) => isAtOrBelow(path, other));
   }
 
   /** Whether a source doubts that an update can change the field, and no source is sure. */
   get isUncertain(): boolean {
-    return this.mayBeFixed || this.rules.changes.uncertain?.some((other) => isWithin(this.path, other)) === true;
+    return this.mayBeFixed || this.rules.changes.uncertain?.some((other) => isAtOrBelow(this.path, other)) === true;
   }
 
   /**
@@ -213,28 +214,28 @@ export class Field {
    * contradicts that.
    */
   get mayBeFixed(): boolean {
-    const marked = this.collection.facts.immutable?.find((path) => isWithin(this.names.shape, path));
+    const marked = this.collection.facts.immutable?.find((path) => isAtOrBelow(this.names.shape, path));
     if (marked === undefined) return false;
     const allowed = [...this.#writtenByMethods, ...(this.#listedPaths ?? []), ...changeableByRule(this.rules)];
     // A method that updates a whole object may still not change a member that the provider calls immutable.
-    return !allowed.some((path) => isWithin(this.path, path) && isWithin(path, marked));
+    return !allowed.some((path) => isAtOrBelow(this.path, path) && isAtOrBelow(path, marked));
   }
 
   /** An object or list counts if the provider updates one of its members. */
   get #isUpdatedByProvider(): boolean {
     const { shape } = this.names;
-    return this.collection.facts.updatable?.some((path) => isWithin(shape, path) || isWithin(path, shape)) === true;
+    return this.collection.facts.updatable?.some((path) => isRelated(shape, path)) === true;
   }
 
   /** Whether the update method's list of accepted fields lacks this one. Such lists go out of date. */
   get isUnlisted(): boolean {
     if (this.#listedPaths === undefined || this.isFixed || this.isKnownChangeable) return false;
-    return !this.#listedPaths.some((listed) => isWithin(listed, this.path));
+    return !this.#listedPaths.some((listed) => isAtOrBelow(listed, this.path));
   }
 
   /** Whether a setter, or a list's own methods, write this field or the top-level field around it. */
   get hasOwnMethod(): boolean {
-    return this.#writtenByMethods.some((key) => isWithin(this.path, key));
+    return this.#writtenByMethods.some((key) => isAtOrBelow(this.path, key));
   }
 
   get #writtenByMethods(): readonly string[] {
@@ -371,10 +372,6 @@ export class Field {
 
 function changeableByRule({ changes }: Rules): readonly string[] {
   return [...(changes.changeable ?? []), ...Object.keys(changes.canUpdateTo ?? {})];
-}
-
-function isWithin(path: string, outer: string): boolean {
-  return path === outer || path.startsWith(`${outer}.`);
 }
 
 /** The resource's own fields, the extra fields of its create request, and the fields that have setter methods. */

@@ -1,5 +1,5 @@
 // A kind that embeds another kind's type inherits its rules of comparison, choice and danger. No API table is read.
-import { valueAt, withValue } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, isBelow, valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { inEachElement } from '../../../kit/dangers.ts';
 import type { FieldFacts, FieldTable } from '../../definition/field-facts.ts';
@@ -95,7 +95,7 @@ function fieldsOf(embedding: Embedding): FieldTable {
   const elementIn = (resource: JsonObject, path: string) =>
     listOf(resource[list])
       .map(objectOf)
-      .find((element) => path.startsWith(`${list}[${element[key]}].`));
+      .find((element) => isBelow(path, `${list}[${element[key]}]`));
   const rows: Record<string, FieldFacts> = {};
   for (const [paths, facts] of Object.entries(from.fields ?? {})) {
     if (facts.absent === undefined && facts.moved === undefined) continue;
@@ -115,7 +115,7 @@ function relocated<T>(embedding: Embedding, rules: ByPath<T> = {}, adapt = (rule
 
 /** Null if the field's rules are not inherited. */
 function pathInHeir(embedding: Embedding, path: string): string | null {
-  const isAround = (outer: string) => outer === '' || `${path}.`.startsWith(`${outer}.`);
+  const isAround = (outer: string) => outer === '' || isAtOrBelow(path, outer);
   if (embedding.except?.some(isAround)) return null;
   if ('list' in embedding) return `${embedding.list}.${path}`;
   const place = Object.entries(embedding.at).find(([outer]) => isAround(outer));

@@ -1,5 +1,5 @@
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import { textsIn, valueAt } from '../../../../core/value-paths.ts';
+import { textsIn, topField, valueAt } from '../../../../core/value-paths.ts';
 import {
   canonicalJson,
   display,
@@ -164,13 +164,13 @@ export class Resource {
   /** The path in `searchKey` of a title or an address, which Google returns as it was sent but for its case. */
   get titlePath(): string | undefined {
     const { naming } = this.rules;
-    const searched = this.searchKey.filter((key) => !this.createOnly.some((path) => path.split('.')[0] === key));
+    const searched = this.searchKey.filter((key) => !this.createOnly.some((path) => topField(path) === key));
     const paths = naming.foundBy === undefined ? [...(naming.uniqueBy ?? []), ...NATURAL_KEYS] : NATURAL_KEYS;
-    return paths.find((path) => searched.includes(path.replace(/\..*/, '')));
+    return paths.find((path) => searched.includes(topField(path)));
   }
 
   get #uniqueFields(): readonly string[] {
-    return [...new Set(this.rules.naming.uniqueBy?.map((path) => path.replace(/\..*/, '')))];
+    return [...new Set(this.rules.naming.uniqueBy?.map(topField))];
   }
 
   /** A URN of the values that `uniqueBy` names. Null for a step with a `name`, and while a value is unknown. */

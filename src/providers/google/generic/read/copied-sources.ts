@@ -8,19 +8,17 @@ import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
-import type { Keys } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, isPosition, type Keys, valuesAt } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
   isKnown,
-  isMap,
   type Json,
   type JsonObject,
   jsonEquals,
   objectOf,
   scalarText,
   textAt,
-  type Value,
 } from '../../../../core/values/value.ts';
 import type { Dependency, Target } from '../../../read-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
@@ -53,27 +51,20 @@ const TIMES = ['updateTime', 'createTime', 'creationTimestamp'];
  * `create_only`.
  */
 export function sourcesOf({ rules, createOnly, desired }: Resource): readonly Source[] {
-  const isFollowed = (path: string) => !createOnly.some((outer) => `${path}.`.startsWith(`${outer}.`));
+  const isFollowed = (path: string) => !createOnly.some((outer) => isAtOrBelow(path, outer));
   const { from = [], store } = rules.copies;
   if (store === undefined) return [];
   return from.filter(isFollowed).flatMap((path) =>
-    valuesAt(desired, path.split('.'), []).flatMap(({ value, sentAs }) => {
+    valuesAt(desired, path.split('.')).flatMap(({ value, keys }) => {
       const object = store.objectIn(value);
-      return object === null ? [] : { object, sentAs, store };
+      return object === null ? [] : { object, sentAs: sentPart(keys), store };
     }),
   );
 }
 
-/** A request sends a list whole, so `sentAs` ends at the first one. */
-function valuesAt(
-  value: Value | undefined,
-  keys: Keys,
-  sentAs: Keys,
-): readonly { value?: Value | undefined; sentAs: Keys }[] {
-  const [key, ...rest] = keys;
-  if (key === undefined) return [{ value, sentAs }];
-  if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, keys, [])).map((one) => ({ ...one, sentAs }));
-  return isMap(value) ? valuesAt(value[key], rest, [...sentAs, key]) : [];
+/** A request sends a list whole, so the keys end at the first one. */
+function sentPart(keys: Keys): Keys {
+  return keys.some(isPosition) ? keys.slice(0, keys.findIndex(isPosition)) : keys;
 }
 
 /** The sources that an update deploys again. */

@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { topField } from '../../../../core/value-paths.ts';
 import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { FEWEST_FOR_ABSENCE, type Target } from '../../../read-records.ts';
 import type { ReadRequest, Reads } from '../../read-kit/cached-reads.ts';
@@ -130,7 +131,7 @@ function isAnsweredByList(resource: Resource): boolean {
  */
 export function mayBeSummary({ body }: Live, { change }: PresentObservation, { history }: Target): boolean {
   const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
-  const remembered = Object.keys(history?.memory?.baseline ?? {}).map((path) => path.replace(/[.[].*/s, ''));
+  const remembered = Object.keys(history?.memory?.baseline ?? {}).map(topField);
   return change.leaves.some(isLacking) || remembered.some((field) => !(field in body));
 }
 

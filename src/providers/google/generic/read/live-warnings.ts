@@ -1,9 +1,8 @@
 import { ANOTHER_NAME, unlessPruning } from '../../../../core/advised-edits.ts';
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { advice, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
-import { hasPath, textsIn, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { dottedPath, hasPath, isAtOrBelow, textsIn, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
@@ -42,7 +41,7 @@ export function writeOnlyNotes(
   hasFact = false,
   comparedSecrets: readonly string[] = [],
 ): Diagnostic[] {
-  const compared = comparedSecrets.map((path) => path.replace(/\.\d+(?=\.|$)/g, ''));
+  const compared = comparedSecrets.map((path) => dottedPath(path.split('.')));
   const details = writeOnlyFields(fields, schema)
     .filter(({ path }) => !compared.includes(path))
     // Google will return a new resource's variables and arguments, secret or not.

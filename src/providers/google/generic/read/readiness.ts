@@ -1,5 +1,5 @@
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import { valueAt } from '../../../../core/value-paths.ts';
+import { topField, valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Rules, StepProgress } from '../model/kind-rules.ts';
 import type { Resource } from '../model/resource.ts';
@@ -20,7 +20,7 @@ const STATE_PATHS = [
   'hostState',
 ];
 /** The top-level fields of those paths, and of a key's state. Most kinds have none. */
-const STATE_FIELDS = [...new Set(STATE_PATHS.map((path) => path.replace(/\..*/, ''))), 'primary'];
+const STATE_FIELDS = [...new Set(STATE_PATHS.map(topField)), 'primary'];
 /** The fields by which a step deliberately stops its resource. */
 const HALTING_FIELDS = ['state', 'status', 'desiredState', 'paused', 'disabled', 'settings.activationPolicy'];
 const LOGS = "Look at the resource's logs.";

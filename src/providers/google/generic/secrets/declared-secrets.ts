@@ -1,8 +1,7 @@
 import { DiagnosticError } from '../../../../core/diagnostics.ts';
 import { type Secret, STORED } from '../../../../core/secrets/secret.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { Keys } from '../../../../core/value-paths.ts';
-import { withoutPositions } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, type Keys, withoutPositions } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../read-records.ts';
 import type { Resource } from '../model/resource.ts';
@@ -101,7 +100,7 @@ export function sourcedPaths({ desired }: Resource): string[] {
 
 /** The versions and results from which the live resource got its secrets. Undefined: take the declared ones. */
 export function sentSources(resource: Resource, { declaration, recorded, interrupted }: Target): Json | undefined {
-  const isSentOnce = (path: string) => resource.createOnly.some((outer) => `${path}.`.startsWith(`${outer}.`));
+  const isSentOnce = (path: string) => resource.createOnly.some((outer) => isAtOrBelow(path, outer));
   if (sourcedPaths(resource).every(isSentOnce)) return undefined;
   // That the resource exists proves that a create arrived. No read proves that for an update.
   const intended = interrupted?.fact;

@@ -1,11 +1,20 @@
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
 import { shownKeyLists } from '../../../../core/secrets/ssh-key-lists.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
+import {
+  dottedPath,
+  eachLeaf,
+  isAtOrBelow,
+  isBelow,
+  itemsAt,
+  type Keys,
+  mapLeaves,
+  memberAt,
+  withoutPositions,
+} from '../../../../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -13,7 +22,6 @@ import {
   type JsonObject,
   lazily,
   mapMembers,
-  memberOf,
   onceWeakly,
 } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
@@ -68,11 +76,10 @@ export function derivedSecrets(live: Json, schema: Field, { models = [], dropped
 }
 
 /** The values at these keys, in each element of the lists on the way. A hidden object stands for its members. */
-function valuesAlong(value: Json | undefined, keys: Keys): readonly Json[] {
-  if (value == null) return [];
-  if (Array.isArray(value)) return value.flatMap((item) => valuesAlong(item, keys));
-  const [key, ...rest] = keys;
-  return key === undefined || isHidden(value) ? [value] : valuesAlong(memberOf(value, key), rest);
+function valuesAlong(root: Json, keys: Keys): readonly Json[] {
+  const atDepth = (depth: number) => itemsAt(root, keys.slice(0, depth)).map(({ value }) => value);
+  const holders = keys.flatMap((_, depth) => atDepth(depth));
+  return [...holders.filter(isHidden), ...atDepth(keys.length)];
 }
 
 /** The live variables, payloads and credentials that the step does not manage. An update sends them back. */
@@ -115,9 +122,7 @@ export function ownTexts({ declared, applied, isSpelling }: Declared): OwnTexts 
   const leaves = lazily(() => {
     const found: { readonly path: string; readonly sent: string }[] = [];
     for (const values of [declared, applied])
-      eachLeaf(values, (leaf, keys) =>
-        found.push({ path: keys.filter((key) => !/^\d+$/.test(key)).join('.'), sent: String(leaf) }),
-      );
+      eachLeaf(values, (leaf, keys) => found.push({ path: dottedPath(keys), sent: String(leaf) }));
     return found.filter(({ sent }) => !holdsHidden(sent));
   });
   return (answered, { path }) =>
@@ -131,7 +136,7 @@ export function withoutNewerTexts(live: Json, schema: Field, isOwn: OwnTexts): J
 
 /** In a name-value pair, the name stays visible. */
 function isInside({ path }: Field, outer: readonly string[]): boolean {
-  return outer.some((one) => path === one || (path.startsWith(`${one}.`) && !/\.(name|key)$/.test(path)));
+  return outer.some((one) => path === one || (isBelow(path, one) && !/\.(name|key)$/.test(path)));
 }
 
 function isMarked(value: Json, field: Field): boolean {
@@ -153,12 +158,12 @@ function hideWhere(value: Json, field: Field, hides: (value: Json, field: Field)
 
 /** The secrets in a live resource, by the path of their field. */
 export function liveSecrets(live: JsonObject, schema: Field, known: KnownSecrets = {}): ValuesByPath {
-  return valuesAt(live, schema, redactedPlaces(withoutLiveSecrets(live, schema, known)));
+  return leavesByField(live, schema, redactedPlaces(withoutLiveSecrets(live, schema, known)));
 }
 
 type ValuesByPath = ReadonlyMap<string, readonly Json[]>;
 
-function valuesAt(live: JsonObject, schema: Field, places: readonly Keys[]): ValuesByPath {
+function leavesByField(live: JsonObject, schema: Field, places: readonly Keys[]): ValuesByPath {
   const found = new Map<string, Json[]>();
   const note = (leaf: Json, keys: Keys) => {
     const { path } = fieldsAlong(schema, keys, live).at(-1) ?? schema;
@@ -178,7 +183,7 @@ export function concealer(live: JsonObject, schema: Field, known: KnownSecrets &
   const declared = new Set(places.length === 0 ? [] : namedValuesIn(known.declared).map(({ text }) => text));
   // Redaction matches by path and value, so an undeclared `1` would also hide the step's own `1` beside it.
   const undeclared = places.filter((keys) => !declared.has(String(memberAt(live, keys))));
-  const hidden = valuesAt(live, schema, [...secrets, ...undeclared]);
+  const hidden = leavesByField(live, schema, [...secrets, ...undeclared]);
   const isOwn = ownTexts(known);
   const hides = (value: Json, field: Field) =>
     isMarked(value, field) ||

@@ -6,7 +6,7 @@ import { reportFilter } from '../../../../core/secrets/report-filter.ts';
 import { WRITTEN } from '../../../../core/secrets/secret.ts';
 import { isNamedLikeSecret, isPublicText, isSecretField } from '../../../../core/secrets/secret-keys.ts';
 import type { Step } from '../../../../core/steps/step.ts';
-import { eachLeaf, placeText } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeys, placeText } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { Field } from '../model/field.ts';
@@ -20,7 +20,7 @@ const HOLDS_SECRETS = /(secret|credential|password)s?$/i;
 export function isNewerSecret(leaf: unknown, field: Field): boolean {
   if (!field.isNewer || (typeof leaf !== 'string' && typeof leaf !== 'number')) return false;
   if (isPublicText(String(leaf))) return false;
-  const names = field.newerKeys.filter((key) => !/^\d+$/.test(key));
+  const names = fieldKeys(field.newerKeys);
   if (names.some((name) => isSecretField(name) || HOLDS_SECRETS.test(name))) return true;
   if (typeof leaf === 'number') return false;
   return isNamedLikeSecret(names.at(-1) ?? '') || isCredentialText(leaf) || hasLiteralSecret(leaf);

@@ -2,7 +2,7 @@ import { keepRisenValues } from '../../../../core/advised-edits.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
-import { valueAt } from '../../../../core/value-paths.ts';
+import { topField, valueAt } from '../../../../core/value-paths.ts';
 import {
   isJsonObject,
   isKnown,
@@ -260,7 +260,7 @@ function needsOtherTool(resource: Resource, path: string, decided: Decided): Dia
 
 function hasNoMethod(resource: Resource, path: string, decided: Decided): Diagnostic {
   const detail = `infra has no method to change ${path}. Google may have one.`;
-  return diagnostic('UNSUPPORTED', detail, otherWays(resource, path.replace(/\..*/, ''), decided));
+  return diagnostic('UNSUPPORTED', detail, otherWays(resource, topField(path), decided));
 }
 
 function otherWays(resource: Resource, path: string, decided: Decided) {

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../../core/graph.ts';
-import { type Keys, valueAt } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, type Keys, valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import type { Changed } from '../merge/field-node.ts';
 import { type CallsFor, elementAt, type FieldEdit, listCalls, type MethodCall } from '../model/calls.ts';
@@ -51,10 +51,6 @@ export function routedParts(resource: Resource, edit: Edit) {
   });
 }
 
-export function isWithin(keys: Keys, path: string): boolean {
-  return `${keys.join('.')}.`.startsWith(`${path}.`);
-}
-
 function routeOf(resource: Resource, keys: Keys): Route | null {
   const { rules, collection } = resource;
   const [key = ''] = keys;
@@ -66,7 +62,9 @@ function routeOf(resource: Resource, keys: Keys): Route | null {
   const [id = key] = Object.entries(rules.update.calls ?? {}).find(([, other]) => other === calls) ?? [];
   if (calls !== undefined && rules.update.callsWhere?.[key]?.(resource.fields) !== false)
     return { id, calls, turn: turn ?? 'before' };
-  const named = rules.update.setters?.find(({ slots }) => Object.keys(slots).some((path) => isWithin(keys, path)));
+  const named = rules.update.setters?.find(({ slots }) =>
+    Object.keys(slots).some((path) => isAtOrBelow(keys.join('.'), path)),
+  );
   const setter = named ?? setterByName(resource, keys);
   if (setter !== undefined)
     return {
@@ -153,7 +151,9 @@ function emptyValue(field: Field, live: Json | undefined): Json | undefined {
 function setterCalls({ collection, schema }: Resource, setter: Setter, edit: FieldEdit): MethodCall[] | null {
   const method = setter.method ?? (collection.customUpdate && { verb: 'PATCH' as const, ...collection.customUpdate });
   if (method === undefined) return null;
-  const changed = Object.entries(setter.slots).filter(([path]) => edit.paths.some((keys) => isWithin(keys, path)));
+  const changed = Object.entries(setter.slots).filter(([path]) =>
+    edit.paths.some((keys) => isAtOrBelow(keys.join('.'), path)),
+  );
   const sent = (after: JsonObject, path: string) =>
     valueAt(after, path) ?? emptyValue(schema.atPath(path), valueAt(edit.before, path));
   // A duration or an enum has no empty value.

@@ -1,6 +1,6 @@
 // Finds what a planned request has beyond the resource's name and the planned fields.
 
-import { eachLeaf, memberAt } from '../../../../core/value-paths.ts';
+import { dottedPath, eachLeaf, memberAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals, once } from '../../../../core/values/value.ts';
 import type { CollectionTable, Method } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
@@ -33,7 +33,7 @@ export function addedMembers(
     const inResource = keys[0] === wrapper ? keys.slice(1) : keys;
     const known = [memberAt(bare.body, keys), memberAt(live, inResource) ?? null];
     if (known.some((value) => jsonEquals(value, leaf as Json))) return;
-    added[inResource.filter((key) => !/^\d+$/.test(key)).join('.')] = leaf as Json;
+    added[dottedPath(inResource)] = leaf as Json;
   });
   return added;
 }

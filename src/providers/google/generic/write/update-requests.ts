@@ -1,4 +1,4 @@
-import { valueAt, withValue } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, isRelated, valueAt, withValue } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
 import { sentBack } from '../merge/field-node.ts';
 import { elementChanges, namingCleared, type Slots } from '../model/calls.ts';
@@ -7,7 +7,7 @@ import { type ApiWrite, guardsOf, type Live, ownWrite, partWrite, pathOf, standa
 import type { Resource } from '../model/resource.ts';
 import { repairFields } from '../read/readiness.ts';
 import { type Edit, narrowed, topLevelKeys } from './edit.ts';
-import { isWithin, methodFor, type Route, routedParts } from './method-for-field.ts';
+import { methodFor, type Route, routedParts } from './method-for-field.ts';
 
 /** A write with the top-level fields that it changes. */
 type Update = ApiWrite & { readonly fields: readonly string[] };
@@ -31,7 +31,8 @@ export function updateWrites(resource: Resource, edit: Edit): Update[] {
 /** The calls of the kind's update method. */
 function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Update[] {
   const { rules, schema } = resource;
-  const within = (fields: readonly string[]) => paths.filter((keys) => fields.some((field) => isWithin(keys, field)));
+  const within = (fields: readonly string[]) =>
+    paths.filter((keys) => fields.some((field) => isAtOrBelow(keys.join('.'), field)));
   const last = rules.update.lastUpdates?.(resource.fields).filter((field) => within([field]).length > 0) ?? [];
   const alone = (rules.update.ownUpdates ?? []).filter(
     ([first = '']) => within([first]).length > 0 && !last.includes(first),
@@ -135,8 +136,7 @@ function maskedAlong(
 
 /** Google may refuse an immutable member even with its live value. But an API that replaces objects would lose it. */
 function patchToSend({ rules, schema }: Resource, edit: Edit, live: JsonObject): JsonObject {
-  const isEdited = ({ path }: Field) =>
-    edit.paths.some((keys) => isWithin(keys, path) || isWithin([path], keys.join('.')));
+  const isEdited = ({ path }: Field) => edit.paths.some((keys) => isRelated(keys.join('.'), path));
   const isNeedless = (field: Field) => field.isFixed && valueAt(live, field.path) !== undefined && !isEdited(field);
   const trimmed = (patch: JsonObject, object: Field): JsonObject =>
     Object.fromEntries(

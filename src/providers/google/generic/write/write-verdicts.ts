@@ -5,6 +5,7 @@ import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnos
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { isRelated } from '../../../../core/value-paths.ts';
 import type { WriteOperation, WriteResult } from '../../../write-records.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
@@ -59,10 +60,7 @@ export function sendsAgain(seen: PresentObservation): boolean {
  * again.
  */
 export function effectsOfRequests(planned: PresentObservation, written: readonly string[]): OwnEffects {
-  const isInside = (inner: string, outer: string) =>
-    inner.startsWith(outer) && /^([.[]|$)/.test(inner.slice(outer.length));
-  const wasPlanned = (path: string) =>
-    planned.change.leaves.some((leaf) => isInside(leaf.path, path) || isInside(path, leaf.path));
+  const wasPlanned = (path: string) => planned.change.leaves.some((leaf) => isRelated(leaf.path, path));
   return { hasMoved: ({ field, path }) => written.includes(field) && wasPlanned(path) };
 }
 

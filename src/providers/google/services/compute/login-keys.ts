@@ -1,8 +1,8 @@
 // The metadata items that let people into a machine. No key, user or comment is shown or stored.
-import { asSet, type FoundFields, fingerprint, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
+import { asSet, type FoundFields, fingerprint, type Setting } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import { expiryOf, lastingKeysIn, linesOf, SSH_ITEMS, sshFingerprint } from '../../../../core/secrets/ssh-keys.ts';
-import { valueAt, withValue } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { LOGIN_ITEMS } from '../../generic/merge/settings.ts';
 import type { BaselineHook, BaselineUse, DeclaredResource } from '../../generic/model/hooks.ts';

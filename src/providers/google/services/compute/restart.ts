@@ -2,6 +2,7 @@ import { ALLOW_RESTART, stepEdit } from '../../../../core/advised-edits.ts';
 import { type Advice, advice, type Hint, onRealCloud, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { isRelated } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { withRefusals } from '../../../kit/build-change.ts';
 import type { WriteOperation, WriteResult } from '../../../write-records.ts';
@@ -9,7 +10,6 @@ import { mergeBehind } from '../../generic/merge/comparison.ts';
 import { ofKind } from '../../generic/merge/field-node.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import type { AroundWrite, DeclaredResource, WriteSteps } from '../../generic/model/hooks.ts';
-import { isWithin } from '../../generic/write/method-for-field.ts';
 import { done, uncertain, unfinished } from '../../write-kit/results.ts';
 import { discardedData, whyNoRestart } from './machine-disks.ts';
 
@@ -85,8 +85,7 @@ function withRestartNeed(
     return isAllowed ? warned(diagnostic('MACHINE_STOPPED', detail, { hint: startCommand(resource) })) : seen;
   }
   const changed = ofKind(merged.findings, 'changed').map(({ node }) => node.field.path);
-  const overlap = (a: string, b: string) => isWithin([a], b) || isWithin([b], a);
-  const causes = NEEDS_STOP.filter((path) => changed.some((other) => overlap(path, other))).join(', ');
+  const causes = NEEDS_STOP.filter((path) => changed.some((other) => isRelated(path, other))).join(', ');
   if (causes === '') return seen;
   const blocked = (detail: string, hint: Hint) => withRefusals(seen, diagnostic('UNSUPPORTED', detail, { hint }));
   const needs = `Google changes ${causes} only while the machine is stopped.`;

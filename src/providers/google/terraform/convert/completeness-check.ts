@@ -1,7 +1,7 @@
 // Checks that an import is complete. It compares the provider's arguments with a translation's result, and knows none
 // of the translation's rules.
 
-import { eachLeaf } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeys, isAtOrBelow } from '../../../../core/value-paths.ts';
 import type { Argument } from '../../../kit/terraform/arguments.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import {
@@ -59,7 +59,7 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
   const isGoogles = ({ path }: Setting) =>
     outerPaths(path).some((outer) => attributes.reported.has(outer.join('.')) && mayBeComputed(type, outer));
   for (const one of settingsOf(type, attributes.values)) {
-    const isNamed = attributes.omissions.some(({ path }) => isWithin(one, path));
+    const isNamed = attributes.omissions.some(({ path }) => isAtOrBelow(one.path.join('.'), path));
     if (!isNamed && !isGoogles(one) && !isInSteps(one)) attributes.omit(WHY.noField, one.path.join('.'));
   }
   return steps;
@@ -76,7 +76,7 @@ export function settingsOf(type: string, values: Block): Setting[] {
   );
   const own = argumentsOf(type).filter(({ name }) => switchRole(name) === null);
   return inBlock(values, own, { path: [], keys: [], value: values }).filter(
-    (one) => !implied.some((path) => isWithin(one, path)),
+    (one) => !implied.some((path) => isAtOrBelow(one.path.join('.'), path)),
   );
 
   function inBlock(block: Block, members: readonly Argument[], outer: Setting): Setting[] {
@@ -115,17 +115,13 @@ function mayBeComputed(type: string, path: readonly string[]): boolean {
   return !hasSchema || hasTrait('mayBeComputed', type, path);
 }
 
-export function isWithin({ path }: Setting, outer: string): boolean {
-  return `${path.join('.')}.`.startsWith(`${outer}.`);
-}
-
 function outerPaths(path: readonly string[]): (readonly string[])[] {
   return path.map((_, depth) => path.slice(0, depth + 1));
 }
 
 /** A scalar with the name of its attribute, field or entry, normalised so that Terraform's form equals the API's. */
 export function pairOf(keys: readonly string[], value: unknown): string {
-  return `${folded(keys.findLast((key) => !/^\d+$/.test(key)) ?? '')}=${String(value)}`;
+  return `${folded(fieldKeys(keys).at(-1) ?? '')}=${String(value)}`;
 }
 
 function pairsIn(steps: readonly TranslatedStep[]): ReadonlySet<string> {

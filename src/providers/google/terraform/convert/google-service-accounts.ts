@@ -1,4 +1,4 @@
-import { eachLeaf } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeys } from '../../../../core/value-paths.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { GENERIC_KINDS } from '../../actions.ts';
 import type { TranslatedStep } from '../../definition/terraform-attributes.ts';
@@ -18,7 +18,7 @@ export function givenAccounts(
   const accounts = new Map<string, string>();
   eachLeaf(values, (leaf, keys) => {
     if (typeof leaf !== 'string' || !ACCOUNT.test(leaf)) return;
-    const path = keys.map(String).filter((key) => !/^\d+$/.test(key));
+    const path = fieldKeys(keys.map(String));
     const field = hasTrait('computed', type, path) ? fieldAt(type, action, path) : null;
     if (field !== null) accounts.set(leaf, field);
   });

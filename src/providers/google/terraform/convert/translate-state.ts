@@ -2,7 +2,8 @@ import type { LeftOut } from '../../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../../core/documents/terraform-import.ts';
 import { append } from '../../../../core/graph.ts';
 import { isAuthoritative } from '../../../../core/steps/authoritative-grants.ts';
-import { type Json, type JsonObject, KNOWN_AFTER_APPLY, memberOf } from '../../../../core/values/value.ts';
+import { hasPath, valuesAt } from '../../../../core/value-paths.ts';
+import { type JsonObject, KNOWN_AFTER_APPLY } from '../../../../core/values/value.ts';
 import { Configuration, type Target } from '../../../kit/terraform/configuration.ts';
 import {
   type Instance,
@@ -228,7 +229,7 @@ function withOwnInput(step: TranslatedStep, instance: Instance, instances: reado
   const input = TYPES.get(typeOf(instance))?.ownInput?.(step.input, instances, instance) ?? step.input;
   // A value may also go with its holder, which then belongs to another resource.
   const lacking = (root: JsonObject, keys: readonly string[]) =>
-    valuesAt(root, keys.slice(0, -1)).flat().length - valuesAt(root, keys).length;
+    valuesAt(root, keys.slice(0, -1)).flatMap(({ value }) => value).length - valuesAt(root, keys).length;
   const lacks = [...new Set(step.createOnly)]
     .filter((path) => lacking(input, path.split('.')) > lacking(step.input, path.split('.')))
     .map((path) => `Left out: ${path}, which no resource of the state reserves. A new resource gets another one.`);
@@ -243,8 +244,7 @@ function withOneForm(step: TranslatedStep): TranslatedStep {
 
 /** A field that others add to is not enforced whole, or an apply would remove their elements. */
 export function withUnenforcedKeys(step: TranslatedStep): TranslatedStep {
-  const declared = (paths: readonly string[] = []) =>
-    [...new Set(paths)].filter((path) => valuesAt(step.input, path.split('.')).length > 0);
+  const declared = (paths: readonly string[] = []) => [...new Set(paths)].filter((path) => hasPath(step.input, path));
   const shared = declared(step.shared);
   const sharedLists = shared.filter((path) => canBeShared(step.action, path));
   const createOnly = declared([...(step.createOnly ?? []), ...shared]).filter((path) => !sharedLists.includes(path));
@@ -261,12 +261,6 @@ function collectionsOf(action: string) {
 
 function canBeShared(action: string, path: string): boolean {
   return collectionsOf(action).some((one) => Field.of(one).atPath(path).canBeShared);
-}
-
-/** The values at a path without list positions. A list at its end is one value. */
-export function valuesAt(value: Json | undefined, [key, ...rest]: readonly string[]): Json[] {
-  if (key === undefined) return value === undefined ? [] : [value];
-  return [value].flat().flatMap((item) => valuesAt(memberOf(item, key), rest));
 }
 
 /** The live read has supplied the values that the attributes lack, except those that Google never returns. */

@@ -1,7 +1,7 @@
 // A live import takes its values from Google. This file adds each value of the offline step that Google does not
 // contradict.
 
-import { eachLeaf, mapLeaves } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeys, isAtOrBelow, isBelow, mapLeaves } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { type Attribute, type Attributes, WHY } from '../../definition/terraform-attributes.ts';
@@ -10,7 +10,7 @@ import type { Field } from '../../generic/model/field.ts';
 import { relativeName, singular } from '../../tables/names.ts';
 import { locatingKeys, snakeCase } from '../find-kind-and-name.ts';
 import { TYPES } from '../service-rules.ts';
-import { isWithin, pairOf, type Setting, settingsOf } from './completeness-check.ts';
+import { pairOf, type Setting, settingsOf } from './completeness-check.ts';
 
 /** The same field of a resource in the live step, in the offline step and in Google's response. */
 interface Versions {
@@ -33,7 +33,7 @@ interface Completed {
 export function withUnread(root: Versions, isUnasked: (value: Json, field: Field) => boolean): Completed {
   const [missing, unshown]: [string[], string[]] = [[], []];
   const fields = objectOf(merged(root));
-  const isOutermost = (path: string) => !unshown.some((outer) => path.startsWith(`${outer}.`));
+  const isOutermost = (path: string) => !unshown.some((outer) => isBelow(path, outer));
   return { fields, missing, unshown: unshown.filter(isOutermost) };
 
   function merged(place: Versions): Json | undefined {
@@ -168,7 +168,7 @@ const SETTLED_BY_READ: readonly string[] = [WHY.zero, WHY.short, WHY.unknown, WH
 export function unconverted(type: string, stored: Attributes, live: JsonObject): string[] {
   const lost = stored.omissions.filter(({ why }) => !SETTLED_BY_READ.includes(why));
   const leaves: Leaf[] = [];
-  eachLeaf(live, (value, keys) => leaves.push({ keys: keys.map(String).filter((key) => !/^\d+$/.test(key)), value }));
+  eachLeaf(live, (value, keys) => leaves.push({ keys: fieldKeys(keys), value }));
   const unseen = settingsOf(type, stored.values).filter(
     (one) =>
       one.value !== false && !leaves.some((leaf) => isSameValue(one.value, leaf.value) && isFieldOf(type, one, leaf)),
@@ -176,7 +176,11 @@ export function unconverted(type: string, stored: Attributes, live: JsonObject):
   const inName = locatingKeys(type, stored);
   const paths = lost.map(({ path }) => path).filter((path) => !inName.includes(path));
   return [
-    ...new Set(unseen.filter((one) => paths.some((path) => isWithin(one, path))).map(({ path }) => path.join('.'))),
+    ...new Set(
+      unseen
+        .filter((one) => paths.some((path) => isAtOrBelow(one.path.join('.'), path)))
+        .map(({ path }) => path.join('.')),
+    ),
   ];
 }
 

@@ -2,11 +2,10 @@
 // - A password or a variable's value stays hidden in the step. The read compares it in memory, as a playbook's secret.
 // - Any other value goes into the step, so that it is compared and judged as usual. The report hides it by its path.
 
-import { isAtOrBelow, isRelated } from '../../../../core/changes/baseline.ts';
 import { isInArguments, isInNamedValue, isPlainWord } from '../../../../core/secrets/env-and-header-values.ts';
 import { Secret, STORED } from '../../../../core/secrets/secret.ts';
 import { redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
-import { type Keys, mapLeaves, memberAt, placeText } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, isRelated, type Keys, mapLeaves, memberAt, placeText } from '../../../../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,

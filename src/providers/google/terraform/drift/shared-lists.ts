@@ -1,8 +1,7 @@
 // For `drift`: the resources of a state that write elements of a parent's list.
 
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { ListPart, ParentList, ParentOfPart } from '../../../../core/documents/terraform-records.ts';
-import { valueAt } from '../../../../core/value-paths.ts';
+import { isAtOrBelow, valueAt } from '../../../../core/value-paths.ts';
 import { jsonEquals, listOf, once, textAt } from '../../../../core/values/value.ts';
 import type { Configuration } from '../../../kit/terraform/configuration.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';

@@ -1,14 +1,16 @@
 // A state's values of the fields that its step does not declare. Its empty and default values are drift's baseline.
 
-import {
-  type FoundFields,
-  isAtOrBelow,
-  isEmptyMark,
-  isRelated,
-  type Setting,
-} from '../../../../core/changes/baseline.ts';
+import { type FoundFields, isEmptyMark, type Setting } from '../../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../../core/documents/terraform-records.ts';
-import { eachLeaf, memberAt, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
+import {
+  eachLeaf,
+  isAtOrBelow,
+  isPosition,
+  isRelated,
+  memberAt,
+  valueAt,
+  withoutPositions,
+} from '../../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
@@ -301,5 +303,5 @@ class StateFields implements StoredFields {
 function isEntryOf(holder: string, { path, keys }: Setting): boolean {
   const plain = withoutPositions(path);
   if (path.endsWith(']')) return plain === holder;
-  return plain === `${holder}.${keys.at(-1)}` && !/^\d+$/.test(keys.at(-2) ?? '');
+  return plain === `${holder}.${keys.at(-1)}` && !isPosition(keys.at(-2) ?? '');
 }
