@@ -1,5 +1,5 @@
 import { checkConfirmation, refusal } from '../apply/confirmation.ts';
-import { ended, startExecution, unfinishedInTime } from '../apply/execution-state.ts';
+import { type Execution, ended, startExecution, unfinishedInTime } from '../apply/execution-state.ts';
 import { withKnownValues } from '../apply/fill-placeholders.ts';
 import { guardApply } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
@@ -8,19 +8,26 @@ import { changedNeeds, Publishing } from '../apply/publish-outputs.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk-graph.ts';
 import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
-import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/documents/plan.ts';
+import {
+  type AppliedStep,
+  type ApplyReport,
+  type Plan,
+  type PlanStep,
+  summarizeOutcomes,
+} from '../core/documents/plan.ts';
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { isAboutReadiness } from '../core/steps/readiness.ts';
+import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { placeNames } from '../ownership/place-names.ts';
 import { type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
-import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/engine-ports.ts';
+import type { ApplyRequest, ApplyResult, EnginePorts, NotApplied } from '../plan/engine-ports.ts';
 import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import { checkApis } from '../plan/missing-apis.ts';
@@ -65,71 +72,148 @@ function stacksToLock(prepared: Prepared): readonly string[] {
   return stacks.length === 0 ? [UNSCOPED] : stacks;
 }
 
+/** An apply that holds its locks, and has read the log under them. */
+interface LockedApply {
+  readonly ports: EnginePorts;
+  readonly request: CheckedApply;
+  readonly prepared: Prepared;
+  readonly journal: Journal;
+  readonly log: LogState;
+}
+
+/** The same apply, once it has planned again. */
+interface PlannedApply extends LockedApply {
+  readonly planning: Planning;
+  readonly planned: PlanRun;
+  readonly runs: readonly StepRun[];
+  /** The addresses of the steps that an earlier apply of the same digest has begun. */
+  readonly begun: ReadonlySet<string>;
+}
+
+/** An apply whose steps have all ended. */
+interface Executed {
+  /** Each step of the plan, with its outcome. */
+  readonly steps: readonly AppliedStep[];
+  readonly execution: Execution;
+  readonly publishing: Publishing;
+  /** The problems of the rollback, and of publishing the outputs. */
+  readonly incomplete: readonly Diagnostic[];
+}
+
+/** Plans again, refuses a plan that is not the confirmed one or may not run, executes it, and reports. */
 async function applyLocked(ports: EnginePorts, request: CheckedApply, prepared: Prepared, journal: Journal) {
-  const { confirm, settings } = request;
   const log = await journal.read();
   const outdated = request.verb === 'destroy' ? [] : changedNeeds(prepared, log.stackRows);
   if (outdated.length > 0) return refusal(outdated);
+
+  const apply = await planAgain({ ports, request, prepared, journal, log });
+  const stale = checkConfirmation(request, apply.planned, apply.begun);
+  const missing = stale === null ? missingPayloads(apply.runs) : [];
+  if (missing.length > 0) return withBrokenLeases(refusal(missing), log);
+  await recordInterruptedRequests(apply);
+
+  const refused = (await refusalByCaller(apply)) ?? stale ?? refusalByPolicy(apply) ?? (await refusalByGuard(apply));
+  if (refused !== null) return withBrokenLeases(refused, log);
+  const checked = await checkApisAndPreflight(apply);
+  if (checked.kind === 'refused') return withBrokenLeases(checked, log);
+  const { plan } = checked;
+  if (plan.digest === request.confirm) await request.keepPlan({ plan, digestInput: apply.planned.digestInput });
+
+  const executed = await execute(apply, plan);
+  const report = reportOf(apply, plan, executed);
+  const { summary, output_changes, deferred, gaps } = report;
+  ports.emit({ type: 'summary', summary, execution_id: journal.executionId, output_changes, deferred, gaps });
+  return { kind: 'applied', report } as const;
+}
+
+/** Makes the plan as it is now, and finds how far an earlier apply of the same digest got. */
+async function planAgain(locked: LockedApply): Promise<PlannedApply> {
+  const { ports, request, prepared, journal, log } = locked;
   const planning = await startPlanning(ports, prepared, log);
   journal.watch(log, planning.ownership, prepared);
-  const earlierFacts = await log.factsOf(confirm);
+  const earlierFacts = await log.factsOf(request.confirm);
   // An earlier apply of this digest may have pruned the resource that `--target` names.
   if (earlierFacts.length === 0) refuseUnknownTargets(planning);
-  const addressIn = (stack: string, address: string) =>
-    prepared.options.stacks === undefined || isUrn(address) ? address : stackPrefix(stack) + address;
   const recorded = earlierFacts.flatMap(({ stack, step, playbook }) =>
-    step === undefined ? [] : [addressIn(stack, step), addressIn(stack, `${playbook}/${step}`)],
+    step === undefined ? [] : [step, `${playbook}/${step}`].map((address) => addressInPlan(prepared, stack, address)),
   );
-  const creating = log.openIntents.filter(({ intent }) => intent.digest === confirm && intent.operation === 'create');
-  const alreadyWritten = new Set([
-    ...recorded,
-    ...creating.map(({ intent }) => addressIn(intent.stack, intent.address)),
-  ]);
+  const openCreates = log.openIntents.filter(({ intent }) => intent.operation === 'create');
+  const alreadyWritten = new Set([...recorded, ...interruptedSteps(locked, openCreates)]);
   const planned = await planAsConfirmed(request, planning, log, (from) =>
     planVerb({ ...from, alreadyWritten }, request.verb),
   );
   emitSummary(ports, planned.plan);
-  const { digestInput, steps } = planned;
-  const runs = [...steps.values()];
-  const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
-  const begun = new Set([
-    ...recorded,
-    ...log.stackRows.flatMap((row) =>
-      row.type === 'stack.outputs' && row.digest === confirm ? `${row.stack}:outputs` : [],
-    ),
-    ...settlements.flatMap(({ open: { intent } }) =>
-      intent.digest === confirm ? [addressIn(intent.stack, intent.address)] : [],
-    ),
-  ]);
-  const stale = checkConfirmation(request, planned, begun);
-  const brokenLeases = log.diagnostics.filter(({ code }) => code === 'LEASE_EXPIRED');
-  const missing = stale === null ? missingPayloads(runs) : [];
-  if (missing.length > 0) return refusal([...missing, ...brokenLeases]);
+
+  const runs = [...planned.steps.values()];
+  const published = log.stackRows.flatMap((row) =>
+    row.type === 'stack.outputs' && row.digest === request.confirm ? `${row.stack}:outputs` : [],
+  );
+  const traced = runs.flatMap(({ settlement }) => settlement?.open ?? []);
+  const begun = new Set([...recorded, ...published, ...interruptedSteps(locked, traced)]);
+  return { ...locked, planning, planned, runs, begun };
+}
+
+/** The addresses of the steps for which an apply of the confirmed digest has left one of these intents open. */
+function interruptedSteps({ request, prepared }: LockedApply, open: readonly OpenIntent[]): readonly string[] {
+  return open
+    .filter(({ intent }) => intent.digest === request.confirm)
+    .map(({ intent }) => addressInPlan(prepared, intent.stack, intent.address));
+}
+
+/** The log has a step's address within its stack. A plan of several stacks puts the stack's name before it. */
+function addressInPlan({ options }: Prepared, stack: string, address: string): string {
+  return options.stacks === undefined || isUrn(address) ? address : stackPrefix(stack) + address;
+}
+
+/** Logs the outcomes that the plan has found for earlier runs' open intents. They hold even if the plan is refused. */
+async function recordInterruptedRequests({ ports, journal, runs }: PlannedApply): Promise<void> {
   await journal.resolveIntents(
     runs.flatMap((run) => (staysOpen(run, ports.clock.now()) ? [] : (run.settlement ?? []))),
   );
+}
 
+/** A refused apply has no report, so its refusal tells of the expired leases that it took over. */
+function withBrokenLeases({ diagnostics, differences }: NotApplied, log: LogState): NotApplied {
+  return refusal([...diagnostics, ...log.diagnostics.filter(({ code }) => code === 'LEASE_EXPIRED')], differences);
+}
+
+async function refusalByCaller({ request, planning, planned }: PlannedApply): Promise<NotApplied | null> {
   const objections = (await request.objections?.(planning, planned)) ?? [];
-  if (objections.length > 0) return refusal([...objections, ...brokenLeases]);
-  if (stale !== null) return refusal([...stale.diagnostics, ...brokenLeases], stale.differences);
+  return objections.length > 0 ? refusal(objections) : null;
+}
+
+function refusalByPolicy({ runs }: PlannedApply): NotApplied | null {
   const forbidden = policyErrorsOf(runs);
-  if (forbidden.length > 0) return refusal([...forbidden, ...brokenLeases]);
-  const created = newPlaces(runs);
-  const outside = await guardApply(planned, created);
-  if (hasErrors(outside)) return refusal([...outside, ...brokenLeases]);
+  return forbidden.length > 0 ? refusal(forbidden) : null;
+}
+
+async function refusalByGuard({ planned, runs }: PlannedApply): Promise<NotApplied | null> {
+  const outside = await guardApply(planned, newPlaces(runs));
+  return hasErrors(outside) ? refusal(outside) : null;
+}
+
+/**
+ * Asks the cloud whether it would take the writes, and returns the plan with its answers. Ordinarily that asks only
+ * whether the APIs are enabled. Under `--preflight`, the preflight's verdict decides instead.
+ */
+async function checkApisAndPreflight({ request, prepared, planned }: PlannedApply) {
+  const { preflight } = request.settings;
   const apis = await checkApis(planned);
-  if (hasErrors(apis.diagnostics) && !settings.preflight) return refusal([...apis.diagnostics, ...brokenLeases]);
+  if (hasErrors(apis.diagnostics) && !preflight) return refusal(apis.diagnostics);
   const withApis = { ...planned, plan: { ...planned.plan, steps: apis.steps } };
-  const plan = settings.preflight
+  const plan = preflight
     ? await (await import('../plan/preflight.ts')).withPreflight(withApis, prepared.options)
     : withApis.plan;
   const refused = plan.steps.flatMap((step) => step.diagnostics.filter(({ code }) => code === 'PREFLIGHT_REFUSED'));
-  if (refused.length > 0) return refusal([...refused, ...brokenLeases]);
-  if (plan.digest === confirm) await request.keepPlan({ plan, digestInput });
+  return refused.length > 0 ? refusal(refused) : ({ kind: 'passed', plan } as const);
+}
 
+/** Runs the steps in the order of their dependencies, rolls back where a failure calls for it, and publishes outputs. */
+async function execute(apply: PlannedApply, plan: Plan): Promise<Executed> {
+  const { ports, request, prepared, journal, log, planning, planned, runs, begun } = apply;
   const shown = new Map(plan.steps.map((step) => [step.address, step]));
   const outcomes = new Map<string, AppliedStep>();
-  const results = (address: string) => steps.get(address)?.result;
+  const results = (address: string) => planned.steps.get(address)?.result;
   const onEnd = (run: StepRun, end: StepEnd) => {
     const { address, urn } = run;
     for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
@@ -139,33 +223,40 @@ async function applyLocked(ports: EnginePorts, request: CheckedApply, prepared: 
     outcomes.set(address, { ...step, asPlanned: { dangers: asPlanned.dangers, diagnostics: asPlanned.diagnostics } });
     ports.emit({ type: 'step_outcome', step });
   };
-  const resumed = new Set(runs.filter(({ address }) => begun.has(address)));
   const execution = startExecution({
     ports,
     prepared,
-    settings,
+    settings: request.settings,
     journal,
     log,
-    steps,
+    steps: planned.steps,
     shown,
-    resumed,
-    newPlaces: created,
+    resumed: new Set(runs.filter(({ address }) => begun.has(address))),
+    newPlaces: newPlaces(runs),
     onEnd,
   });
-  const { ownership } = planning;
-  const publishing = new Publishing({ ...planned, prepared, ownership, journal, digest: confirm }, log.stackRows);
+  const publishing = new Publishing(
+    { ...planned, prepared, ownership: planning.ownership, journal, digest: request.confirm },
+    log.stackRows,
+  );
+
   await publishing.begin();
   await walk(execution, runs);
   const incomplete = [...(await rollBack(execution)), ...(await publishing.end())];
+  const steps = plan.steps.map((step) => outcomes.get(step.address) ?? showApplied(step, ended('skipped'), null));
+  return { steps, execution, publishing, incomplete };
+}
 
-  const applied = plan.steps.map((step) => outcomes.get(step.address) ?? showApplied(step, ended('skipped'), null));
-  const { outputs, warnings } = showOutputs(prepared, steps);
+function reportOf(apply: PlannedApply, plan: Plan, executed: Executed): Omit<ApplyReport, 'head'> {
+  const { request, prepared, journal, log, planned, runs } = apply;
+  const { steps, execution, publishing, incomplete } = executed;
+  const { outputs, warnings } = showOutputs(prepared, planned.steps);
   const newWarnings = warnings.filter(({ address }) => !plan.diagnostics.some((known) => known.address === address));
-  const report: Omit<ApplyReport, 'head'> = {
+  return {
     ...plan,
     command: plan.command === 'plan' ? 'apply' : plan.command,
     // A partial apply is resumed with the confirmed digest, whatever is left of its plan.
-    digest: confirm,
+    digest: request.confirm,
     diagnostics: [
       ...plan.diagnostics,
       ...log.diagnostics,
@@ -175,22 +266,19 @@ async function applyLocked(ports: EnginePorts, request: CheckedApply, prepared: 
       ...newWarnings,
     ],
     outputs,
-    place_names: { ...plan.place_names, ...placeNames(applied.flatMap(recordedBy)) },
+    place_names: { ...plan.place_names, ...placeNames(steps.flatMap(recordedBy)) },
     output_changes: publishing.report(),
-    steps: applied,
-    summary: summarizeOutcomes(applied),
+    steps,
+    summary: summarizeOutcomes(steps),
     execution_id: journal.executionId,
   };
-  const { summary, output_changes, deferred, gaps } = report;
-  ports.emit({ type: 'summary', summary, execution_id: journal.executionId, output_changes, deferred, gaps });
-  return { kind: 'applied', report } as const;
 }
 
 function recordedBy({ provider_fact: fact }: AppliedStep) {
   return fact === null ? [] : { resourceId: fact.resource_id ?? null, lastDesired: fact.desired };
 }
 
-/** `urn` stands in for a URN that the plan did not know yet. */
+/** The planned step with its outcome, as the report shows it. `urn` is used if the plan did not know the URN yet. */
 function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): AppliedStep {
   const resource = end.resource ?? null;
   const isOnlyForPlan = (one: Diagnostic) => one.code === 'OTHER_RESOURCE' || (end.isReadAnew && isAboutReadiness(one));
