@@ -49,9 +49,7 @@ export function showStep(run: PlannedStep): PlanStep {
     present: run.present,
     record: onlyEndsOptOut(run) ? 'protect' : run.record,
     depends_on: item.dependsOn,
-    input: item.spec.traits?.findsSecretsByPlace
-      ? displayObject(step.input)
-      : (redact(displayObject(step.input)) as JsonObject),
+    input: shownInput(run),
     desired: run.kind === 'read' ? null : displayObject(desired),
     actual: live?.actual ?? null,
     recorded,
@@ -62,10 +60,7 @@ export function showStep(run: PlannedStep): PlanStep {
     dropped: run.deletion === null ? change?.dropped : undefined,
     spellings: change?.memory.spellings,
     unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),
-    would_call: [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ call, repeats = [] }) => [
-      call,
-      ...repeats,
-    ]),
+    would_call: callsOf(run),
     converge: item.spec.converge,
     plan_digest: ownDigest(run),
     held: run.held && reasonText(run.held),
@@ -77,7 +72,7 @@ export function showStep(run: PlannedStep): PlanStep {
     state: live?.state ?? null,
     kind: item.spec.resourceType,
     dangers: [],
-    isOwned: run.record === 'own' && run.change === 'none' && run.takenClaims.length === 0 && ownEntry(run) !== null,
+    isOwned: onlyRenewsFact(run),
     hasOtherId: hasOtherId(run.owned, live),
     namesNobody: namesNobody(item.declaration),
   };
@@ -97,6 +92,22 @@ export function showStep(run: PlannedStep): PlanStep {
   }
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   return shown;
+}
+
+/** The step's input without its secrets. If its kind finds secrets by their place, the loader has hidden them. */
+function shownInput({ item: { step, spec } }: PlannedStep): JsonObject {
+  const input = displayObject(step.input);
+  return spec.traits?.findsSecretsByPlace ? input : (redact(input) as JsonObject);
+}
+
+/** The calls that an apply would make, in order. A replacement's delete comes first. */
+function callsOf({ deletion, requests }: PlannedStep): PlanStep['would_call'] {
+  return [...(deletion?.requests ?? []), ...requests].flatMap(({ call, repeats = [] }) => [call, ...repeats]);
+}
+
+/** Whether the step logs an unchanged resource that its stack owns already. */
+function onlyRenewsFact(run: PlannedStep): boolean {
+  return run.record === 'own' && run.change === 'none' && run.takenClaims.length === 0 && ownEntry(run) !== null;
 }
 
 /** Whether an apply would record the outcome of an interrupted run's request. */

@@ -73,48 +73,84 @@ interface Declarations {
   readonly places: Placed[];
 }
 
+interface Selection {
+  /** Every orphan of the stack. */
+  readonly all: readonly Owned[];
+  /** Those that `--target` and `--exclude` select. */
+  readonly orphans: readonly Owned[];
+  /** Those that `--exclude` names. */
+  readonly excluded: readonly Owned[];
+}
+
+/** A finished search for orphans. */
+interface Search extends Selection {
+  readonly request: OrphansRequest;
+  readonly playbooks: readonly Playbook[];
+  readonly declared: Declarations;
+  readonly ownership: Ownership;
+}
+
 export const EXACT_URN =
   'Only --plan-destroy takes an unmanaged resource, and only by its exact URN, as the report lists it.';
 
 /** `infra orphans`: the resources that the stack owns and none of the playbooks declares. */
 export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans> {
-  const { state, stack } = request;
-  const logged = new Ownership(
-    request.catalogues,
-    withoutMovedValues(
-      state.model,
-      request.playbooks.flatMap(({ steps }) => steps),
-    ),
-  );
+  const steps = request.playbooks.flatMap((playbook) => playbook.steps);
+  const logged = new Ownership(request.catalogues, withoutMovedValues(request.state.model, steps));
+  const playbooks = await playbooksToCompare(request, logged);
+  const declared = await findDeclared(request, logged, playbooks);
+  const ownership = await withAliases(request, logged, declared);
+  refuseUnknownNames(request, ownership);
+
+  const search = { request, playbooks, declared, ownership, ...selectOrphans(request, ownership, declared) };
+  const report = await reportOf(search);
+  return { report, ...(await prepareCleanUp(search)) };
+}
+
+/** The playbooks, with the results of the read steps that the names of their resources depend on. */
+function playbooksToCompare(request: OrphansRequest, logged: Ownership): Promise<readonly Playbook[]> {
   // Steps that wait for an unpublished output can't be identified, and need not be if the stack owns nothing.
-  const ownsNothing = forStack(state.model, stack).owned.size === 0;
+  const ownsNothing = forStack(request.state.model, request.stack).owned.size === 0;
   const compared = request.playbooks.filter((one) => !(ownsNothing && readsUnknownNeeds(one)));
-  const playbooks = await Promise.all(compared.map((one) => withEarlyReads(request, logged, one)));
+  return Promise.all(compared.map((one) => withEarlyReads(request, logged, one)));
+}
+
+/** Identifies each step's resource, also if the log has it under an earlier name. Throws DiagnosticError if it can't. */
+async function findDeclared(request: OrphansRequest, logged: Ownership, playbooks: readonly Playbook[]) {
+  const { stack } = request;
   const resources = playbooks.flatMap((playbook) => declaredResources(request, logged, playbook));
   const ofStack = resources.filter(({ owned }) => owned?.stack === stack);
   throwErrors(ofStack.flatMap(({ item, owned }) => shiftedPosition(item, owned) ?? []));
   const declared = await declarationsOf(resources);
   addNewlyKeyed(declared, logged, stack);
   await addRenamed(declared, logged, stack);
-  const ownership = await withAliases(request, logged, declared);
-  const { model } = ownership;
-  const owned = [...model.owned.values()];
-  refuseUnknown(
-    request,
-    (word) => request.namedOrphans?.includes(word) || owned.some((item) => isNameOf(ownership, item, word, request)),
-    request.namedOrphans && EXACT_URN,
-  );
+  return declared;
+}
 
-  const all = detectOrphansScoped(ownership, stack, declared);
+/** Throws DiagnosticError if `--target` or `--exclude` names no resource. */
+function refuseUnknownNames(request: OrphansRequest, ownership: Ownership): void {
+  const owned = [...ownership.model.owned.values()];
+  const isKnownName = (word: string) =>
+    request.namedOrphans?.includes(word) || owned.some((item) => isNameOf(ownership, item, word, request));
+  refuseUnknown(request, isKnownName, request.namedOrphans && EXACT_URN);
+}
+
+function selectOrphans(request: OrphansRequest, ownership: Ownership, declared: Declarations): Selection {
+  const all = detectOrphansScoped(ownership, request.stack, declared);
   const orphans = all.filter((item) => isSelected(request, (word) => isNameOf(ownership, item, word, request)));
   const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word, request)));
+  return { all, orphans, excluded };
+}
+
+async function reportOf({ request, declared, ownership, all, orphans }: Search): Promise<FoundOrphans['report']> {
+  const { state, stack } = request;
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
-  const notice = stackNotice(model, request.isStackGiven ? stack : null);
+  const notice = stackNotice(ownership.model, request.isStackGiven ? stack : null);
   const managers = await managersOf(
     ownership,
     orphans.map((orphan) => ({ owned: orphan })),
   );
-  const report: FoundOrphans['report'] = {
+  return {
     format_version: FORMAT_VERSION,
     command: 'orphans',
     target: request.target,
@@ -125,7 +161,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     ),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: [],
-    sighted: request.known ? existingUrns(model) : [],
+    sighted: request.known ? existingUrns(ownership.model) : [],
     gaps: [...gapsOf({ unselected_resources: all.length - orphans.length }), ...logGaps(state)],
     diagnostics: [
       ...state.diagnostics,
@@ -135,8 +171,14 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
       ...forgetAdvice(managers),
     ],
   };
+}
+
+/** Finds what stays, what uses the orphans, and what protects them. It reads the cloud only under `--plan-destroy`. */
+async function prepareCleanUp(search: Search): Promise<Omit<FoundOrphans, 'report'>> {
+  const { request, playbooks, declared, ownership, all, orphans, excluded } = search;
+  const { state, stack } = request;
   const undeclared = new Set(detectOrphans(ownership, declared));
-  const staying = [...owned.filter((item) => !undeclared.has(item)), ...declared.places];
+  const staying = [...ownership.model.owned.values()].filter((item) => !undeclared.has(item));
   const open = (declaration: Declaration) => openReader(request, stack, declaration);
   const deletions = request.forCleanUp ? orphans.map((orphan) => ({ owned: orphan, open })) : [];
   const sessionOf = readSessions();
@@ -144,20 +186,17 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const openIntents = new Map(state.openIntents.map((open) => [open.intent.urn, open]));
   const log = { ownership, stackRows: state.stackRows, openIntents };
   const graph = useGraph(log);
-  await enterCandidates(
-    { ownership, graph, candidates: deletions.map(({ owned }) => ({ owned, name: owned.urn })) },
-    read,
-  );
+  const candidates = deletions.map(({ owned }) => ({ owned, name: owned.urn }));
+  await enterCandidates({ ownership, graph, candidates }, read);
   return {
-    report,
     playbooks: playbooks.map((playbook) => prepareAll(request, playbook)),
     ownership,
     orphans,
     excluded,
     unnamed: request.targets.length === 0 ? [] : all.filter((one) => !orphans.includes(one) && !excluded.includes(one)),
-    declared: staying,
+    declared: [...staying, ...declared.places],
     graph,
-    keepers: deletions.length > 0 ? await keepersAmong(resources, log) : [],
+    keepers: deletions.length > 0 ? await keepersAmong(declared.resources, log) : [],
     live: await readLiveGuards(ownership, deletions, sessionOf),
     read,
     logGap: logGapIn(state.diagnostics),

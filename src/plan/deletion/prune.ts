@@ -16,8 +16,8 @@ import {
   soleAccessOf,
 } from '../../ownership/identity/resource-index.ts';
 import { stepNameOf } from '../../ownership/identity/target-selection.ts';
-import type { Deletion, Leaving, Staying } from '../../ownership/protection/deletion-candidates.ts';
-import { readLiveGuards } from '../../ownership/protection/live-protection.ts';
+import type { Candidate, Deletion, Leaving, Staying } from '../../ownership/protection/deletion-candidates.ts';
+import { type LiveResources, readLiveGuards } from '../../ownership/protection/live-protection.ts';
 import { protectionOf, takesWord } from '../../ownership/protection/protection.ts';
 import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import { useGraph } from '../../ownership/uses/use-graph.ts';
@@ -37,7 +37,7 @@ import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
-import { enterCandidates, type Outcome, verdictOf } from './deletion-planner.ts';
+import { type DeletionPlan, enterCandidates, type Outcome, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
 import { guardedParentsOf } from './guarded-parents.ts';
 import { mayEndUse } from './remaining-users.ts';
@@ -47,6 +47,45 @@ import { removalsOf } from './undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
 import { offerIn, planWithOffers } from './unprotect-offers.ts';
 
+/** A prune whose delete steps are drafted. Its maps are by URN. */
+interface Pruning {
+  /** Its `ownership` also knows the other URNs of the pruned resources. */
+  readonly context: Planning;
+  /** The caller's context, which does not. */
+  readonly withoutAliases: Planning;
+  readonly undeclared: Undeclared;
+  /** The playbook's own steps. */
+  readonly planned: readonly StepRun[];
+  readonly pruned: readonly Removal[];
+  /** Why a resource must stay, whatever its protection and its users. */
+  readonly undeletable: ReadonlyMap<string | null, Phrase>;
+  /** The resources that another stack declares now. */
+  readonly moved: ReadonlyMap<string, Phrase>;
+  /** The step that once declared a resource, if it is blocked or held. */
+  readonly stuck: ReadonlyMap<string, StepRun>;
+  /** The step that declares a pruned grant now, or may. */
+  readonly heirs: ReadonlyMap<string, Heir>;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The resources to prune, with their protection. */
+interface Candidates {
+  readonly candidates: readonly Candidate[];
+  readonly read: ReadOwned;
+  readonly live: LiveResources;
+  /** The databases and tables that `unprotect` can free from their parent's protection, each with that parent. */
+  readonly freeable: ReadonlyMap<Owned, Owned>;
+  /** Those of `freeable` that it can free in this plan. */
+  readonly guardedParents: ReadonlyMap<Owned, Owned>;
+  /** Whether `unprotect` lists the resource. */
+  readonly isListed: (owned: Owned) => boolean;
+}
+
+interface DecidedPruning extends Pruning, Candidates {
+  readonly along: TakenAlong;
+  readonly plan: DeletionPlan;
+}
+
 /**
  * Makes the steps of `--prune`: a delete step for each resource in `undeclared.selected`, with users and contents
  * first. A resource that must stay gets a held step. A resource that another stack claims too gets a step that only
@@ -54,30 +93,38 @@ import { offerIn, planWithOffers } from './unprotect-offers.ts';
  * playbook's own steps, which must be planned already.
  */
 export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
-  const {
-    ownership,
-    pruned,
-    undeletable,
-    moved: elsewhere,
-    diagnostics,
-  } = await removalsOf(context, undeclared, unsafeToPrune(context, undeclared.selected, planned));
-  const moved = new Map([...elsewhere].filter(([urn]) => !isNamedInOwnStack(ownership, urn, planned)));
-  const isApply = isConverging(context.prepared);
-  const stuck = stuckSuccessors(context.prepared, pruned, planned);
-  for (const [urn, { held, address }] of stuck)
-    if (undeletable.get(urn)?.key !== 'no_playbook_named')
-      undeletable.set(urn, held ? reasonPhrase(held) : phrase('successor_blocked', address));
-  const heirs = await heirsOfPruned(context, isApply ? undeclared.selected : [], planned);
+  const pruning = await draftDeletes(context, undeclared, planned);
+  const candidates = await readCandidates(pruning);
+  const decided = await decideOutcomes(pruning, candidates);
+  const { going, staying } = await stepsForOutcomes(decided);
+  const deletes = inDeleteOrder(decided, going);
+  return { steps: [...deletes, ...staying], diagnostics: [...pruning.diagnostics, ...warningsOf(decided)] };
+}
+
+/** Makes a delete step for each resource, and finds the resources that some step may still mean, which must stay. */
+async function draftDeletes(given: Planning, undeclared: Undeclared, planned: readonly StepRun[]): Promise<Pruning> {
+  const removals = await removalsOf(given, undeclared, unsafeToPrune(given, undeclared.selected, planned));
+  const { ownership, pruned, undeletable, diagnostics } = removals;
+  const moved = new Map([...removals.moved].filter(([urn]) => !isNamedInOwnStack(ownership, urn, planned)));
+  const stuck = stuckSuccessors(given.prepared, pruned, planned);
+  keepForStuckSuccessors(undeletable, stuck);
+  const heirs = await heirsOfPruned(given, isConverging(given.prepared) ? undeclared.selected : [], planned);
   keepForHeirs(undeletable, heirs, moved);
+  const context = { ...given, ownership };
+  return { context, withoutAliases: given, undeclared, planned, pruned, undeletable, moved, stuck, heirs, diagnostics };
+}
+
+/** Reads the cloud's own deletion protection, and enters the resources into the graph of uses. */
+async function readCandidates({ context, undeclared, planned, pruned, undeletable }: Pruning): Promise<Candidates> {
+  const { ownership, prepared, sessionOf, openIntents } = context;
   const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
-  const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
-  const within = { ...context, ownership };
-  const graph = useGraph(within);
-  const live = await readLiveGuards(ownership, readers, context.sessionOf);
-  const freeable = await guardedParentsOf(within, isApply ? readers : [], live);
+  const read = ownedReader(ownership, readers, sessionOf, openIntents);
+  const graph = useGraph(context);
+  const live = await readLiveGuards(ownership, readers, sessionOf);
+  const freeable = await guardedParentsOf(context, isConverging(prepared) ? readers : [], live);
   // A create of the same kind may have a mistyped name.
   const guardedParents = new Map([...freeable].filter(([owned]) => createsOfKind(planned, owned).length === 0));
-  const isListed = listedInUnprotect(within);
+  const isListed = listedInUnprotect(context);
   const candidates = undeclared.selected.map((owned) => ({
     owned,
     name: owned.urn,
@@ -86,74 +133,119 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     whyUndeletable: undeletable.get(owned.urn),
   }));
   await enterCandidates({ ownership, graph, candidates }, read);
-  const along = new TakenAlong(ownership, planned);
-  const { outcomes, gone, order, staysPublic } = await planWithOffers(
-    within,
-    {
-      way: 'prune',
-      ownership,
-      graph,
-      candidates,
-      live,
-      staying: {
-        ...(await stayingBeside(within, undeclared, planned, read)),
-        declaredAlong: await declaredAlong(within, { candidates, live }),
-      },
-      leaving: new Map([...along.leaving(undeclared.selected), ...stepsThatMoveOrDelete(ownership, planned)]),
-      revokesAccess: isApply,
-      found: wayWithFound(context.prepared),
-    },
-    read,
-    planned,
-  );
-
-  const oncePerUse = hintsOncePerUse(within);
-  async function keptWithRemedy(owned: Owned, item: PreparedStep, kept: Reason): Promise<PreparedStep> {
-    const reason = await withJointPrune(context, withWayToKnow(context, kept, owned, heirs.get(owned.urn)));
-    const advised = withWayPast(context.prepared, item, withBlockedUser(reason, owned, planned), stuck.get(owned.urn));
-    const takesEntry = takesWord(
-      protectionOf(ownership, owned, { live: live.get(ownership.keyOf(owned.urn)) }),
-      'prune',
-      'unprotect',
-    );
-    const isWaiting =
-      takesEntry && ['protected', 'contained'].includes(kept.kind) && freeable.has(owned) && !guardedParents.has(owned);
-    const waiting = isWaiting && ({ awaitsCreate: isListed(owned) ? 'listed' : 'unlisted' } as const);
-    const why = notPruned(within, item, { ...advised, ...waiting }, undeletable.get(owned.urn));
-    return keptStep(within, item, reason, kept.kind === 'protected' ? oncePerUse(owned, why) : why);
-  }
-
-  const going: PreparedStep[] = [];
-  const staying: PreparedStep[] = [];
-  for (const { owned, item } of pruned) {
-    const outcome = heldToKeep(along.outcomeOf(owned, outcomes.get(owned.urn) ?? { kind: 'delete' }), item);
-    const offer =
-      offerOf(context, owned, item, moved.get(owned.urn)) ?? releaseTo(heirs.get(owned.urn), within, { owned, item });
-    if (offer !== null) staying.push({ ...item, verdict: offer });
-    else if (outcome.kind === 'keep') staying.push(await keptWithRemedy(owned, item, outcome.reason));
-    else if (outcome.kind === 'release') staying.push({ ...item, verdict: verdictOf(outcome) });
-    else going.push({ ...item, gone, leavesGuardedParent: guardedParents.has(owned), verdict: verdictOf(outcome) });
-  }
-  const ordered = order(withStatedOrder(going, planned));
-  const byAddress = new Map(ordered.map((item) => [item.step.address, item]));
-  const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
-  const isDeclared = ({ urn }: Diagnostic) => urn !== null && isApply && (moved.has(urn) || heirs.has(urn));
-  diagnostics.push(...staysPublic(context.ports.catalogues, within).filter((warning) => !isDeclared(warning)));
-  const isGuarded = (owned: Owned) => {
-    const outcome = outcomes.get(owned.urn);
-    return outcome?.kind === 'keep' && outcome.reason.shield?.protection.guard != null && !freeable.has(owned);
-  };
-  diagnostics.push(...entriesThatDontHelp(within, { candidates, live }, isGuarded));
-  return { steps: [...afterNewKeys(deletions, planned), ...staying], diagnostics };
+  return { candidates, read, live, freeable, guardedParents, isListed };
 }
 
-/** Such a resource's step was renamed, and has not moved, even if another stack declares that name too. */
+/** Asks the planner of deletions whether each resource is deleted, kept or released. */
+async function decideOutcomes(pruning: Pruning, found: Candidates): Promise<DecidedPruning> {
+  const { context, undeclared, planned } = pruning;
+  const { ownership, prepared } = context;
+  const { candidates, live, read } = found;
+  const along = new TakenAlong(ownership, planned);
+  const deletion: Deletion = {
+    way: 'prune',
+    ownership,
+    graph: useGraph(context),
+    candidates,
+    live,
+    staying: {
+      ...(await stayingBeside(context, undeclared, planned, read)),
+      declaredAlong: await declaredAlong(context, { candidates, live }),
+    },
+    leaving: new Map([...along.leaving(undeclared.selected), ...stepsThatMoveOrDelete(ownership, planned)]),
+    revokesAccess: isConverging(prepared),
+    found: wayWithFound(prepared),
+  };
+  return { ...pruning, ...found, along, plan: await planWithOffers(context, deletion, read, planned) };
+}
+
+/** Gives each drafted step its outcome, and sorts the steps by whether their resource goes or stays. */
+async function stepsForOutcomes(decided: DecidedPruning) {
+  const { context, withoutAliases, pruned, moved, heirs, guardedParents, along } = decided;
+  const { outcomes, gone } = decided.plan;
+  const oncePerUse = hintsOncePerUse(context);
+  const going: PreparedStep[] = [];
+  const staying: PreparedStep[] = [];
+  for (const removal of pruned) {
+    const { owned, item } = removal;
+    const outcome = heldToKeep(along.outcomeOf(owned, outcomes.get(owned.urn) ?? { kind: 'delete' }), item);
+    const handOver =
+      offerOf(withoutAliases, owned, item, moved.get(owned.urn)) ?? releaseTo(heirs.get(owned.urn), context, removal);
+    if (handOver !== null) staying.push({ ...item, verdict: handOver });
+    else if (outcome.kind === 'release') staying.push({ ...item, verdict: verdictOf(outcome) });
+    else if (outcome.kind === 'keep') {
+      const { reason, warning } = await explainKept(decided, removal, outcome.reason);
+      staying.push(
+        keptStep(context, item, reason, outcome.reason.kind === 'protected' ? oncePerUse(owned, warning) : warning),
+      );
+    } else going.push({ ...item, gone, leavesGuardedParent: guardedParents.has(owned), verdict: verdictOf(outcome) });
+  }
+  return { going, staying };
+}
+
+/** The reason why a resource stays, and the warning that tells the user how to get it deleted. */
+async function explainKept(decided: DecidedPruning, { owned, item }: Removal, kept: Reason) {
+  const { context, withoutAliases, planned, undeletable, stuck, heirs, isListed } = decided;
+  const reason = await withJointPrune(withoutAliases, withWayToKnow(context, kept, owned, heirs.get(owned.urn)));
+  const advised = withWayPast(context.prepared, item, withBlockedUser(reason, owned, planned), stuck.get(owned.urn));
+  const waiting =
+    awaitsCreate(decided, owned, kept) && ({ awaitsCreate: isListed(owned) ? 'listed' : 'unlisted' } as const);
+  return { reason, warning: notPruned(context, item, { ...advised, ...waiting }, undeletable.get(owned.urn)) };
+}
+
+/** Whether `unprotect` would free the resource from its parent's protection, if the plan created none of its kind. */
+function awaitsCreate(
+  { context, live, freeable, guardedParents }: DecidedPruning,
+  owned: Owned,
+  kept: Reason,
+): boolean {
+  if (!['protected', 'contained'].includes(kept.kind) || !freeable.has(owned) || guardedParents.has(owned))
+    return false;
+  const { ownership } = context;
+  const protection = protectionOf(ownership, owned, { live: live.get(ownership.keyOf(owned.urn)) });
+  return takesWord(protection, 'prune', 'unprotect');
+}
+
+/** Users go before what they use, and contents before their container. */
+function inDeleteOrder({ plan, planned }: DecidedPruning, going: readonly PreparedStep[]): readonly PreparedStep[] {
+  const linked = plan.order(withStatedOrder(going, planned));
+  const byAddress = new Map(linked.map((item) => [item.step.address, item]));
+  const sorted = orderOf(linked).flatMap((address) => byAddress.get(address) ?? []);
+  return afterNewKeys(sorted, planned);
+}
+
+/** Warns of the kept resources that stay public, and of the entries of `unprotect` that free nothing. */
+function warningsOf(decided: DecidedPruning): readonly Diagnostic[] {
+  const { context, moved, heirs, freeable, plan } = decided;
+  const isDeclared = ({ urn }: Diagnostic) =>
+    urn !== null && isConverging(context.prepared) && (moved.has(urn) || heirs.has(urn));
+  const hasGuardedContainer = (owned: Owned) => {
+    const outcome = plan.outcomes.get(owned.urn);
+    return outcome?.kind === 'keep' && outcome.reason.shield?.protection.guard != null && !freeable.has(owned);
+  };
+  return [
+    ...plan.staysPublic(context.ports.catalogues, context).filter((warning) => !isDeclared(warning)),
+    ...entriesThatDontHelp(context, decided, hasGuardedContainer),
+  ];
+}
+
+function keepForStuckSuccessors(undeletable: Map<string | null, Phrase>, stuck: ReadonlyMap<string, StepRun>): void {
+  for (const [urn, { held, address }] of stuck)
+    if (undeletable.get(urn)?.key !== 'no_playbook_named')
+      undeletable.set(urn, held ? reasonPhrase(held) : phrase('successor_blocked', address));
+}
+
+/**
+ * Whether a blocked step of the resource's own stack declares its unique name. The resource's step was then renamed, and
+ * has not moved, even if another stack declares that name too.
+ */
 function isNamedInOwnStack(ownership: Ownership, urn: string, planned: readonly StepRun[]): boolean {
   const owned = ownership.entryOf(urn);
   const own = planned.filter(({ stack, change }) => change === 'blocked' && stack === owned?.stack);
   return owned !== null && wantedByBlockedSteps(ownership, [owned], own).length > 0;
 }
 
+/** Keeps each grant that another step declares now, or may. */
 function keepForHeirs(
   undeletable: Map<string | null, Phrase>,
   heirs: ReadonlyMap<string, Heir>,
@@ -165,12 +257,16 @@ function keepForHeirs(
   }
 }
 
-/** A preview's resource never moves to a lasting stack by itself, and a destroy must not end with a claim left. */
+/**
+ * Offers a resource to the other stack that declares it now, which `why` names. Null if there is none, or the step is
+ * held. A preview offers nothing to a lasting stack, and nor does a destroy, which must not end with a claim left.
+ */
 function offerOf({ prepared, ownership }: Planning, owned: Owned, { held }: PreparedStep, why: Phrase | undefined) {
   const mayOffer = held === null && isConverging(prepared) && !ownership.model.isEphemeral?.(owned.stack);
   return mayOffer && why !== undefined ? offerVerdict(owned, why) : null;
 }
 
+/** If a step with unknown values may declare the grant, adds the hint on how to make them known. */
 function withWayToKnow(
   { prepared }: Planning,
   reason: AdvisedReason,
@@ -188,7 +284,10 @@ function releaseTo(heir: Heir | undefined, context: Planning, { owned, item }: P
   return verdictOf({ kind: 'release', why: whyStays(heir), claims });
 }
 
-/** If the user has left another stack's playbooks too, the two may keep each other. One plan can prune both. */
+/**
+ * Advises pruning two stacks in one plan, if the resource is kept for a resource of another stack that is no longer
+ * declared either. Pruned one by one, the two may keep each other.
+ */
 async function withJointPrune(context: Planning, reason: AdvisedReason): Promise<AdvisedReason> {
   const { prepared, ownership } = context;
   const user = reason.user && ownership.entryOf(reason.user.urn);
@@ -208,7 +307,7 @@ async function withJointPrune(context: Planning, reason: AdvisedReason): Promise
   };
 }
 
-/** The user may be pointed elsewhere already, by an edit that is blocked. No earlier apply is needed then. */
+/** If the resource is kept for a user whose step is blocked, points to that step: its edit may end the use already. */
 function withBlockedUser(reason: AdvisedReason, owned: Owned, planned: readonly StepRun[]): AdvisedReason {
   const { kind, user, hint, obstacle } = reason;
   if (kind !== 'needed' || user === undefined || (hint ?? obstacle) !== undefined) return reason;
@@ -237,7 +336,10 @@ function withWayPast(
   };
 }
 
-/** A destroy from the log gives up what the stack only found, so that nothing of the stack is left in the log. */
+/**
+ * A resource that the stack found, and did not create, is kept unless `--include-found` is given. A destroy from the log
+ * gives up its claim instead, so that nothing of the stack is left in the log.
+ */
 function wayWithFound({ playbook, options }: Prepared): NonNullable<Deletion['found']> {
   if (options.includeFound) return 'delete';
   return playbook.isFromLog && options.reconcile !== 'report' ? 'release' : 'keep';
@@ -249,6 +351,7 @@ function heldToKeep(outcome: Outcome, item: PreparedStep): Outcome {
   return { kind: 'keep', reason: { kind: 'shared', why: outcome.why } };
 }
 
+/** All that stays after the apply, and so keeps the resources that it uses or is inside of. */
 async function stayingBeside(
   context: Planning,
   { all, selected }: Undeclared,
@@ -350,7 +453,10 @@ function stuckSuccessors(prepared: Prepared, pruned: readonly Removal[], planned
   );
 }
 
-/** Access goes by member, so a stuck step keeps only its own member's. A dry run sends nothing for any member. */
+/**
+ * Whether a blocked or held step keeps the resource that it once declared. Ordinarily it does. It keeps a grant only if
+ * it gives access to the same member, or is a dry run, which sends nothing for any member.
+ */
 function keepsFormer(stuck: StepRun, former: Owned): boolean {
   const access = soleAccessOf(stuck.ownership, former);
   if (access === undefined || stuck.held?.reason === 'dry_run') return true;
@@ -424,7 +530,10 @@ function afterNewKeys(deletions: readonly PreparedStep[], planned: readonly Step
   });
 }
 
-/** A group's fact may list the values of old machines. Only the plan's read says whether those still run. */
+/**
+ * Whether the resource's fact no longer says what it will use, because this plan updates or replaces it. That also holds
+ * for an unchanged instance group whose fact lists old machines: only the plan's read says whether those still run.
+ */
 function supersedesFact({ change, held, owned }: StepRun): boolean {
   const listsOldMachines = Array.isArray(owned?.memory?.serving);
   const getsNewValues = change === 'update' || change === 'replace';
