@@ -75,8 +75,6 @@ export function reportFilter(
   resource: Json = null,
 ): ReportFilter {
   const isNamed = (keys: Keys) => resourceType !== null && catalogue?.namesField(resourceType, keys) === true;
-  const isProse = (path: string) =>
-    PROSE.some((field) => field.test(path)) || LOG_FILTER.test(`${resourceType} ${path}`);
   /** By each text that was met: how it is shown. One that any field shows is no secret in a sentence. */
   const forms = new Map<string, string>();
   const noted = (text: string, shown: string) => {
@@ -85,31 +83,11 @@ export function reportFilter(
   };
   const hidden = () => [...forms].filter(([text, shown]) => text !== shown).sort(longestFirst);
 
-  /** The first rule that fits decides. `element` is the name of the list's element that has the text. */
-  function shownText(text: string, keys: Keys, element: string): string {
-    if (text === '' || isPlainWord(text) || holdsHiddenSetting(text)) return text;
-    const [path, key = ''] = [keys.join('.'), keys.at(-1)];
-    const recordType = RECORD_DATA.test(`${resourceType} ${path}`) ? recordTypeOf(resource) : undefined;
-    // A TXT record often proves that somebody owns the domain.
-    if (recordType === 'TXT') return REDACTED;
-    if (recordType !== undefined && !text.includes('://')) return text;
-    if (isHarmless(text) && ![element, key].some(isNamedLikeSecret)) return text;
-    if (isOfSshKeys(path === 'value' ? textAt(objectOf(resource), 'key') : element, key)) return onlyKeyMarks(text);
-    if (NESTED_SCHEDULE.test(path)) return text;
-    const labels = keys.findIndex((one) => LABELS.test(one));
-    // A metric's `labels` are no map: they describe its labels.
-    const isLabel = labels >= 0 && isNamed(keys.slice(0, labels + 1)) && keys[labels - 1] !== 'metricDescriptor';
-    if (isLabel) return key === INPUTS_DIGEST ? REDACTED : shownTerm(text);
-    // A function's own `entrypoint` names its handler, and is no command.
-    if (isInArguments(keys) && keys.join() !== 'entrypoint') return shownArgument(text);
-    if (!isNamed(keys) || isInNamedValue(keys) || PAYLOAD.test(key)) return REDACTED;
-    if (isProse(path)) return text;
-    const isPath = PATH_FIELD.test(key) && !/^\/|:\/\//.test(text) && !RESOURCE_NAME.test(text);
-    return isPath && !isPlainPath(text) ? REDACTED : shownTerm(text);
-  }
-
   function shownValue(value: Json, keys: Keys, element: string): Json {
-    if (typeof value === 'string') return noted(value, shownText(value, keys, element));
+    if (typeof value === 'string') {
+      const [path, key = ''] = [keys.join('.'), keys.at(-1)];
+      return noted(value, shownText(value, { keys, path, key, element, resourceType, resource, isNamed }));
+    }
     if (Array.isArray(value)) return value.map((item: Json) => shownValue(item, keys, elementName(item) ?? element));
     if (!isJsonObject(value)) return value;
     return Object.fromEntries(
@@ -143,9 +121,83 @@ export function reportFilter(
   };
 }
 
-/** `pair` is the name of the name-value pair that has the `key`, if any. */
-function isOfSshKeys(pair: string, key: string): boolean {
-  return SSH_ITEMS.includes(key === 'value' ? pair : key) || key === 'ssh_public_key';
+/** The field that has a text, and its resource. */
+interface TextField {
+  readonly keys: Keys;
+  /** The keys, joined by dots. */
+  readonly path: string;
+  /** The last of the keys. */
+  readonly key: string;
+  /** The name of the list element that has the text. Empty if there is none. */
+  readonly element: string;
+  readonly resourceType: string | null;
+  readonly resource: Json;
+  /** See `FieldCatalogue.namesField`. */
+  readonly isNamed: (keys: Keys) => boolean;
+}
+
+/** Says how a text is shown. Undefined if the rule is not about this text. */
+type Rule = (text: string, field: TextField) => string | undefined;
+
+/** The first rule that fits decides. */
+const SPECIAL_RULES: readonly Rule[] = [asDnsData, asHarmlessValue, asSshKeys, asNestedSchedule, asLabel, asArgument];
+
+/** A plain word is shown in any field. Otherwise a setting is shown and free text is hidden, unless a special rule fits. */
+function shownText(text: string, field: TextField): string {
+  if (text === '' || isPlainWord(text) || holdsHiddenSetting(text)) return text;
+  for (const rule of SPECIAL_RULES) {
+    const shown = rule(text, field);
+    if (shown !== undefined) return shown;
+  }
+  return holdsFreeText(field) ? REDACTED : shownSetting(text, field);
+}
+
+/** Whether the field is a map's entry, a variable, a header or a payload, or is unknown to the API's schema. */
+function holdsFreeText({ keys, key, isNamed }: TextField): boolean {
+  return !isNamed(keys) || isInNamedValue(keys) || PAYLOAD.test(key);
+}
+
+/** A setting is shown if it is a single term. The fields of `PROSE` and a log's filter are shown whole. */
+function shownSetting(text: string, { path, key, resourceType }: TextField): string {
+  if (PROSE.some((prose) => prose.test(path)) || LOG_FILTER.test(`${resourceType} ${path}`)) return text;
+  const isRelativePath = PATH_FIELD.test(key) && !/^\/|:\/\//.test(text) && !RESOURCE_NAME.test(text);
+  return isRelativePath && !isPlainPath(text) ? REDACTED : shownTerm(text);
+}
+
+/** A DNS record's data is shown, unless it is a URL. A TXT record is hidden: it often proves who owns the domain. */
+function asDnsData(text: string, { path, resourceType, resource }: TextField): string | undefined {
+  const recordType = RECORD_DATA.test(`${resourceType} ${path}`) ? recordTypeOf(resource) : undefined;
+  if (recordType === 'TXT') return REDACTED;
+  return recordType !== undefined && !text.includes('://') ? text : undefined;
+}
+
+function asHarmlessValue(text: string, { element, key }: TextField): string | undefined {
+  return isHarmless(text) && ![element, key].some(isNamedLikeSecret) ? text : undefined;
+}
+
+/** SSH keys are in a map's entry, in a name-value pair of a list, or in a resource that is such a pair. */
+function asSshKeys(text: string, { path, key, element, resource }: TextField): string | undefined {
+  const pairName = path === 'value' ? textAt(objectOf(resource), 'key') : element;
+  const holdsKeys = SSH_ITEMS.includes(key === 'value' ? pairName : key) || key === 'ssh_public_key';
+  return holdsKeys ? onlyKeyMarks(text) : undefined;
+}
+
+function asNestedSchedule(text: string, { path }: TextField): string | undefined {
+  return NESTED_SCHEDULE.test(path) ? text : undefined;
+}
+
+/** A label is a setting, although it is a map's entry. */
+function asLabel(text: string, { keys, key, isNamed }: TextField): string | undefined {
+  const labels = keys.findIndex((one) => LABELS.test(one));
+  // A metric's `labels` are no map: they describe its labels.
+  const isLabel = labels >= 0 && isNamed(keys.slice(0, labels + 1)) && keys[labels - 1] !== 'metricDescriptor';
+  if (!isLabel) return undefined;
+  return key === INPUTS_DIGEST ? REDACTED : shownTerm(text);
+}
+
+function asArgument(text: string, { keys }: TextField): string | undefined {
+  // A function's own `entrypoint` names its handler, and is no command.
+  return isInArguments(keys) && keys.join() !== 'entrypoint' ? shownArgument(text) : undefined;
 }
 
 /** A record's name may end in its type. */
