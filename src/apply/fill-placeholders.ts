@@ -1,7 +1,7 @@
 import type { FieldDiff } from '../core/changes/change.ts';
 import { dangersBetween } from '../core/changes/dangers.ts';
 import { comparableSides } from '../core/changes/diff.ts';
-import { rewordWhole } from '../core/command-hints.ts';
+import { rewordSecretSafe } from '../core/command-hints.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { mapLeaves } from '../core/value-paths.ts';
 import { isHidden } from '../core/values/redaction-marks.ts';
@@ -58,7 +58,7 @@ export function withKnownValues(planned: PlanStep, run: StepRun, results: Result
     resets: planned.resets && filled(planned.resets).filter(differs),
     // The arguments of a `yc` command must stay strings, even where the result that fills one is a number.
     would_call: planned.would_call.map((call) => ('argv' in call ? { argv: call.argv.map(inText) } : filled(call))),
-    diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: rewordWhole(found.detail, inText) })),
+    diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: rewordSecretSafe(found.detail, inText) })),
   };
   // A replacement's dangers are about the old resource.
   const judged = run.beforeDelete ?? run;

@@ -231,9 +231,9 @@ export function joinHints(hints: readonly Hint[], separator: Hint): Hint {
 
 /**
  * Passes the text of each part of the hint through `change`. An `infra` command or a resource whose text changes
- * becomes plain text.
+ * becomes plain text. Never hide a secret with this alone: it misses one that spans two parts.
  */
-export function reword(hint: Hint, change: (text: string) => string): Hint {
+export function rewordPublicParts(hint: Hint, change: (text: string) => string): Hint {
   if (typeof hint === 'string') return change(hint);
   return hint.map((part) => {
     const [before, after] = [hintText([part]), change(hintText([part]))];
@@ -248,7 +248,7 @@ export function reword(hint: Hint, change: (text: string) => string): Hint {
  * Passes the whole text through `change`, which so finds a secret that spans two parts. The result is plain text, unless
  * `parts` say the same.
  */
-export function rewordWhole(hint: Hint, change: (text: string) => string, parts = hint): Hint {
+export function rewordSecretSafe(hint: Hint, change: (text: string) => string, parts = hint): Hint {
   const text = change(hintText(hint));
   return hintText(parts) === text ? parts : text;
 }

@@ -10,7 +10,7 @@ import { PLAYBOOK } from './codes/playbook.ts';
 import { POLICIES } from './codes/policies.ts';
 import { PROVIDERS } from './codes/providers.ts';
 import { REFUSALS } from './codes/refusals.ts';
-import { type Hint, hintText, joinHints, mention, mentionAll, rewordWhole, sentence } from './command-hints.ts';
+import { type Hint, hintText, joinHints, mention, mentionAll, rewordSecretSafe, sentence } from './command-hints.ts';
 import type { TipConflict } from './documents/stack-selection.ts';
 import type { UnknownWord } from './documents/terraform-equivalents.ts';
 import { groupBy } from './graph.ts';
@@ -202,7 +202,7 @@ export function diagnostic(code: Code, detail: Hint, fields: DiagnosticFields = 
 
 /** Passes the detail and the hint through `hide`, each as one text. */
 export function scrubbed(item: Diagnostic, hide: (text: string) => string): Diagnostic {
-  return { ...item, detail: rewordWhole(item.detail, hide), hint: item.hint && rewordWhole(item.hint, hide) };
+  return { ...item, detail: rewordSecretSafe(item.detail, hide), hint: item.hint && rewordSecretSafe(item.hint, hide) };
 }
 
 /** Puts words before the detail, such as what it has stopped. */

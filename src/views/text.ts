@@ -1,4 +1,4 @@
-import { type Hint, hintText, isMention, reword } from '../core/command-hints.ts';
+import { type Hint, hintText, isMention, rewordPublicParts } from '../core/command-hints.ts';
 import { inOwnFile, type SourcePosition } from '../core/diagnostics.ts';
 
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.
@@ -39,7 +39,7 @@ export function escapeText(text: string): string {
 }
 
 export function escapeHint(hint: Hint): Hint {
-  return reword(hint, escapeText);
+  return rewordPublicParts(hint, escapeText);
 }
 
 /** Joins escaped lines. Runner commands are escaped again, because harmless parts may combine into one. */

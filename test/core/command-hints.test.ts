@@ -11,7 +11,7 @@ import {
   onRealCloud,
   PLAYBOOK,
   quoteArgument,
-  reword,
+  rewordPublicParts,
   sentence,
 } from '../../src/core/command-hints.ts';
 import { diagnostic, scrubbed } from '../../src/core/diagnostics.ts';
@@ -46,7 +46,7 @@ test('joined hints keep their commands as data, and plain ones stay a string', (
 
 test('a reworded infra command becomes text, and any other command stays one', () => {
   const hint = [...infra('why', 'old'), ...infra('recover'), ...onRealCloud('gcloud old')];
-  expect(reword(hint, (text) => text.replace('old', 'new'))).toEqual([
+  expect(rewordPublicParts(hint, (text) => text.replace('old', 'new'))).toEqual([
     'infra why new',
     ...infra('recover'),
     ...onRealCloud('gcloud new'),

@@ -8,7 +8,7 @@ import {
   joinHints,
   mapTexts,
   PLAYBOOK,
-  reword,
+  rewordPublicParts,
   type Word,
 } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
@@ -37,7 +37,7 @@ export interface HintContext {
 /** The hint with the run's flags in each of its commands. */
 export function completeAdvice(run: HintContext, hint: Hint): Hint {
   const completed = withRunFlags(run, hint);
-  return run.flags.emulator ? reword(withoutRealCloud(completed), withoutConsoleLinks) : completed;
+  return run.flags.emulator ? rewordPublicParts(withoutRealCloud(completed), withoutConsoleLinks) : completed;
 }
 
 /** The same as a string, for a file or a line of JSON. */

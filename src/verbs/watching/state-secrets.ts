@@ -1,6 +1,6 @@
 // Keeps the secrets of Terraform's states out of what is read from the cloud beside them.
 
-import { type Advice, rewordWhole } from '../../core/command-hints.ts';
+import { type Advice, rewordSecretSafe } from '../../core/command-hints.ts';
 import type { DraftedScope } from '../../core/documents/inventory.ts';
 import { keysToHide, withShownKeys } from '../../core/secrets/instance-keys.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
@@ -59,7 +59,7 @@ export function withoutStateSecrets<Report>(report: Report, secrets: readonly st
     if (VALUES.has(key) || typeof value !== 'object' || value === null) return withoutCopies(value as Json, hide);
     if (Array.isArray(value)) {
       const items = value.map((item) => walk(item));
-      return SENTENCES.has(key) ? rewordWhole(value, hide, items as Advice) : items;
+      return SENTENCES.has(key) ? rewordSecretSafe(value, hide, items as Advice) : items;
     }
     return Object.fromEntries(Object.entries(value).map(([inner, item]) => [inner, walk(item, inner)]));
   };

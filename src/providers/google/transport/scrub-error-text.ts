@@ -1,4 +1,4 @@
-import { rewordWhole } from '../../../core/command-hints.ts';
+import { rewordSecretSafe } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { textHider } from '../../../core/secrets/text-hider.ts';
 
@@ -16,7 +16,7 @@ export function scrubRefusal(why: Diagnostic, secrets: readonly string[]): Diagn
   const hide = textHider(secrets, MIN_SECRET);
   return {
     ...why,
-    detail: rewordWhole(detail, hide),
+    detail: rewordSecretSafe(detail, hide),
     ...(response?.quotation && { response: { ...response, quotation: hide(response.quotation) } }),
   };
 }

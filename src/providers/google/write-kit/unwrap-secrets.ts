@@ -1,4 +1,4 @@
-import { reword, rewordWhole, sentence } from '../../../core/command-hints.ts';
+import { rewordPublicParts, rewordSecretSafe, sentence } from '../../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
@@ -35,7 +35,9 @@ export class OpenSecrets {
   scrub(why: Diagnostic, carried: readonly Json[] = []): Diagnostic {
     const secrets = [...this.#texts, ...carried.flatMap(scalarTextsIn)].flatMap(withParts);
     const hide = (text: string) => scrub(text, secrets);
-    return { ...scrubRefusal(why, secrets), hint: why.hint && rewordWhole(why.hint, hide, reword(why.hint, hide)) };
+    // The hint keeps its parts only if hiding the secrets part by part gives the same text as hiding them in the whole.
+    const hint = why.hint && rewordSecretSafe(why.hint, hide, rewordPublicParts(why.hint, hide));
+    return { ...scrubRefusal(why, secrets), hint };
   }
 }
 
