@@ -1,6 +1,7 @@
 import type { Change, Diff, Differing, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
 import { REMADE_VERSION } from '../../../../core/changes/differences.ts';
+import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/env-and-header-values.ts';
 import { hideLike } from '../../../../core/secrets/secret-keys.ts';
@@ -29,7 +30,7 @@ import type { Reads } from '../../read-kit/cached-reads.ts';
 import { creationTimeIn } from '../../read-kit/creation-time.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { Field } from '../model/field.ts';
-import type { Rules } from '../model/kind-rules.ts';
+import type { Execution, Rules } from '../model/kind-rules.ts';
 import { profileOf } from '../model/profile.ts';
 import { getRequest, type Live, ownWrite } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
@@ -38,7 +39,7 @@ import { remarksOn } from '../read/live-warnings.ts';
 import { type Lookups, withLookups } from '../read/project-number-lookups.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
-import { concealer, derivedSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
+import { concealer, fieldsDerivedFromSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
 import { canClear, changeability, findObstacles, unsendableEmpties } from '../write/in-place-changes.ts';
 import { formOf } from './equivalent-strings.ts';
@@ -110,7 +111,32 @@ function isMerged(change: Change): change is MergedChange {
   return 'merge' in change;
 }
 
-/** Merges a live resource with its declaration and its history. */
+/** A live resource, merged with its declaration. The change and the observation are both made from it. */
+interface Comparison extends LiveValues {
+  readonly resource: Resource;
+  readonly live: Live;
+  /** The live resource without its secrets. */
+  readonly concealed: Json;
+  readonly decided: ReturnType<MergedChange['merge']>;
+  readonly resent: Resent;
+}
+
+/** The live values of the step's fields, from the merge's `seen` and `normalized`. */
+interface LiveValues {
+  readonly actual: JsonObject;
+  readonly normalized: JsonObject;
+}
+
+/** The parts that an update sends again although no field differs, with the plan's lines and warnings for them. */
+interface Resent extends Pick<Decided, 'isRevised' | 'redeployed' | 'restarted'> {
+  readonly diff: Diff;
+  readonly warnings: readonly Diagnostic[];
+}
+
+/**
+ * Merges a live resource with its declaration and its history, and says what an update would change.
+ * docs/maintainers/engine.md has a worked example.
+ */
 export async function compareLive(
   resource: Resource,
   live: Live,
@@ -121,37 +147,81 @@ export async function compareLive(
   const execution = (await health.execution?.(resource, live, (name) => reads.get(getRequest(resource, name)))) ?? null;
   const leftOut = await notYetSet(resource, live, mergeHistory, reads);
   const inherited = (await hooks.baseline?.inherited(resource, mergeHistory, reads)) ?? [];
-  const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
+
+  const fields = await withLookups(resource, reads, (lookupsFor) => {
     const read = Object.assign(inputOf(resource, live.body, mergeHistory, lookupsFor(live.body)), { leftOut });
-    // A token whose execution exists has been used, even if the playbook has had other tokens since.
-    const isSpent = execution?.exists === true && read.applied !== undefined;
-    const first = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
-    const { input, merged } = mergeSendable(resource, first);
-    return { input, merged, former: mergeFormerFields(resource, input) };
+    return mergeFields(resource, withSpentToken(read, execution));
   });
-  const besides = keysBesideFields(resource, { input, merged }, mergeHistory);
-  const declaredOrCleared = keysOfBoth(resource.fields, objectOf(merged.normalized));
-  const liveSide = (side: LiveSide) => ({ ...besides, ...former?.(side), ...sideOf(declaredOrCleared, merged[side]) });
-  const actual = liveSide('seen');
-  const { copies, isWritten = false } = mergeHistory;
-  const unsent = isWritten ? undefined : copies;
-  const hasNewRevision =
-    REVISION in resource.desired && !jsonEquals(display(resource.desired[REVISION] ?? null), actual[REVISION]);
-  const redeployed = hasNewRevision ? deployableSources(resource) : (unsent?.outdated ?? []);
-  const remade = isWritten ? undefined : mergeHistory.remadeVersion;
-  const resends = remade !== undefined && mergeHistory.sources !== undefined && SOURCES in resource.desired;
-  const restarted = remade === undefined ? [] : fieldsReadingSecrets(resource);
-  const isRevised = resends || resource.isRevised(actual);
+  const { input, merged } = fields;
+  const { actual, normalized } = liveValuesOf(resource, fields, mergeHistory);
+  const resent = resentParts(resource, mergeHistory, actual);
+  const { isRevised, redeployed, restarted } = resent;
   const decided = { input, merged, mergeHistory, isRevised, redeployed, restarted };
-  const { fixed, refusals } = findObstacles(resource, decided);
-  const clashes = resource.rules.lists.clashes?.(objectOf(merged.next), mergeHistory.shared ?? {}) ?? [];
-  const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const concealed = input.conceal(live.body, resource.schema);
-  const before = objectOf(hideAt(concealed, payloads));
-  const ofFields = diffOf(resource, merged, actual);
+  const comparison = { resource, live, concealed, decided, resent, actual, normalized };
+
+  const change = changeOf(comparison);
+  const seen = withReadiness(observationOf(comparison, change), readinessBefore(comparison, change, execution));
+  // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
+  return Object.assign(seen, {
+    undeclared: (desired) => undeclaredFields(input, concealed, desired, inherited),
+    furtherResets: () => furtherResets(resource, input, merged, concealed),
+    whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
+  } satisfies Partial<PresentObservation>);
+}
+
+/** A token whose execution exists counts as applied, even if the playbook has had other tokens since. */
+function withSpentToken(input: MergeInput, execution: Execution | null): MergeInput {
+  if (execution?.exists !== true || input.applied === undefined) return input;
+  return { ...input, applied: { ...input.applied, [execution.field]: execution.token } };
+}
+
+/** Merges the fields that the step declares, and those that it used to declare. */
+function mergeFields(resource: Resource, first: MergeInput) {
+  const { input, merged } = mergeSendable(resource, first);
+  return { input, merged, former: mergeFormerFields(resource, input) };
+}
+
+function liveValuesOf(resource: Resource, fields: ReturnType<typeof mergeFields>, history: MergeHistory): LiveValues {
+  const { merged, former } = fields;
+  const besides = keysBesideFields(resource, fields, history);
+  const declaredOrCleared = keysOfBoth(resource.fields, objectOf(merged.normalized));
+  const valuesOf = (side: LiveSide) => ({ ...besides, ...former?.(side), ...sideOf(declaredOrCleared, merged[side]) });
+  return { actual: valuesOf('seen'), normalized: valuesOf('normalized') };
+}
+
+/**
+ * Ordinarily nothing is sent again. Three things call for it: a new `revision`, a source that has changed since Google
+ * copied it, and a secret version that was made again under the same name.
+ */
+function resentParts(resource: Resource, mergeHistory: MergeHistory, actual: JsonObject): Resent {
+  const { desired } = resource;
+  const { isWritten, sources } = mergeHistory;
+  const copies = isWritten ? undefined : mergeHistory.copies;
+  const remade = isWritten ? undefined : mergeHistory.remadeVersion;
+  const hasNewRevision = REVISION in desired && !jsonEquals(display(desired[REVISION] ?? null), actual[REVISION]);
+  const redeployed = hasNewRevision ? deployableSources(resource) : (copies?.outdated ?? []);
+  const resendsPayload = remade !== undefined && sources !== undefined && SOURCES in desired;
+  const restarted = remade === undefined ? [] : fieldsReadingSecrets(resource);
   // While the version is still to be added, the fields that take its result show the update.
-  const isShown = Object.values(resource.desired).every(isKnown) && (resends || restarted.length > 0);
-  const diff = { ...ofFields, ...unsent?.diff, ...(remade && isShown && { [REMADE_VERSION]: remade }) };
+  const showsVersion = Object.values(desired).every(isKnown) && (resendsPayload || restarted.length > 0);
+  return {
+    isRevised: resendsPayload || resource.isRevised(actual),
+    redeployed,
+    restarted,
+    diff: { ...copies?.diff, ...(remade && showsVersion && { [REMADE_VERSION]: remade }) },
+    warnings: hasNewRevision && redeployed.length > 0 ? [] : (copies?.remarks ?? []),
+  };
+}
+
+function changeOf({ resource, live, concealed, decided, resent, actual, normalized }: Comparison): MergedChange {
+  const { input, merged, mergeHistory } = decided;
+  const { copies, isWritten, shared = {} } = mergeHistory;
+  const { fixed, refusals } = findObstacles(resource, decided);
+  const clashes = resource.rules.lists.clashes?.(objectOf(merged.next), shared) ?? [];
+  const before = objectOf(hideAt(concealed, undeclaredPayloads(live.body, input.declared, input.applied ?? null)));
+  const ofFields = diffOf(resource, merged, actual);
+  const diff = { ...ofFields, ...resent.diff };
   const followed = [
     ...ofKind(merged.findings, 'derived').map(({ path, after }) => ({ path, desired: after })),
     ...movedBySources(resource, diff, decided.isRevised),
@@ -166,7 +236,7 @@ export async function compareLive(
     fixed,
     refusals: [...refusals, ...clashes],
     dangers: [],
-    normalized: liveSide('normalized'),
+    normalized,
     ...(followed.length > 0 && { followed }),
     memory: {
       ...memoryOf(merged.findings, (isWritten && copies?.written) || copies?.remembered),
@@ -176,10 +246,15 @@ export async function compareLive(
     merge: () => decided,
     ...(hasDangers(resource.rules) && { sides: (written) => dangerSides(resource, decided, change, written) }),
   };
-  const seen: PresentObservation = {
+  return change;
+}
+
+function observationOf({ resource, live, decided, resent, actual }: Comparison, change: Change): PresentObservation {
+  const comparedSecrets = decided.mergeHistory.secrets?.compared ?? [];
+  return {
     kind: 'present',
     state: null,
-    resource: withoutKeyMarks(before),
+    resource: withoutKeyMarks(change.before),
     id: live.name,
     byName: resource.name === '',
     creationMark: creationMarkIn(live.body, resource),
@@ -187,27 +262,22 @@ export async function compareLive(
     createdAt: resource.isSingleton ? undefined : creationTimeIn(live.body),
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
-    unreturned: ofKind(merged.findings, 'unreturned').map(({ path }) => path),
-    comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],
-    warnings: [
-      ...remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
-      ...(hasNewRevision && redeployed.length > 0 ? [] : (unsent?.remarks ?? [])),
-    ],
+    unreturned: ofKind(decided.merged.findings, 'unreturned').map(({ path }) => path),
+    comparedSecrets: [...comparedSecrets],
+    warnings: [...remarksOn(resource, decided, comparedSecrets), ...resent.warnings],
     change,
   };
+}
+
+/** Whether the resource is ready as it is, before the change. */
+function readinessBefore({ resource, live, decided }: Comparison, { diff }: Change, execution: Execution | null) {
   const isStarted = execution !== null && (execution.exists || !(execution.field in diff));
-  const circumstances = {
+  return readinessOf(resource, live.body, {
     changing: Object.keys(diff),
-    next: objectOf(merged.next),
-    hasOpenRollout: hasOpenRollout(resource, input),
+    next: objectOf(decided.merged.next),
+    hasOpenRollout: hasOpenRollout(resource, decided.input),
     execution: isStarted ? execution.readiness : undefined,
-  };
-  // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
-  return Object.assign(withReadiness(seen, readinessOf(resource, live.body, circumstances)), {
-    undeclared: (desired) => undeclaredFields(input, concealed, desired, inherited),
-    furtherResets: () => furtherResets(resource, input, merged, concealed),
-    whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
-  } satisfies Partial<PresentObservation>);
+  });
 }
 
 /** The fields whose secrets an instance reads once, when it starts. A job reads them for each execution. */
@@ -432,7 +502,7 @@ function sinceApplied(resource: Resource, input: MergeInput, applied: JsonObject
 
 function memoryOfDerived(resource: Resource, { input, merged }: Decided, mergeHistory: MergeHistory): FieldMemory {
   if (resource.rules.update.derived === undefined) return {};
-  const hidden = derivedSecrets(input.live, input.schema, knownSecrets(resource, mergeHistory));
+  const hidden = fieldsDerivedFromSecrets(input.live, input.schema, knownSecrets(resource, mergeHistory));
   const chosen = mergeHistory.chosen ?? ofKind(merged.findings, 'chosen').map(({ path }) => path);
   return { ...(hidden.length > 0 && { hidden }), ...(chosen.length > 0 && { chosen }) };
 }

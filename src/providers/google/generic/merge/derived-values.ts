@@ -34,20 +34,33 @@ const rulesByObject = onceWeakly((derived: NonNullable<Rules['update']['derived'
   return groupBy(placed, ({ object }) => object);
 });
 
-/** Moves the derived values inside a merged object along with their sources. */
+/** A derived field of a resource, before and after the update. */
+interface DerivedField {
+  readonly rule: PlacedRule;
+  readonly node: FieldNode;
+  /** The value that Google would derive after the update. */
+  readonly next: Json | undefined;
+  /** The update's changes of the source. */
+  readonly edits: readonly Changed[];
+  /** The live value is the one that Google derives from the live source. */
+  readonly fitsSource: boolean;
+  /** It fits the live source, and not the source after the update. */
+  readonly isOutdated: boolean;
+}
+
+/** Moves the derived values inside a merged object along with their sources. A declared value stays as declared. */
 export function withDerived(input: MergeInput, object: FieldNode, declared: Json, merged: Merged): Merged {
   const { derived } = object.field.rules.update;
   const rules = (derived && rulesByObject(derived).get(object.field.path)) ?? [];
-  return rules.reduce((result, rule) => withRule(input, object, memberAt(declared, rule.keys), result, rule), merged);
+  return rules.reduce((result, rule) => {
+    const field = derivedFieldOf(object, result, rule);
+    const value = memberAt(declared, rule.keys);
+    if (value === undefined) return followSource(input, field, result);
+    return value === null ? asCleared(field, result) : result;
+  }, merged);
 }
 
-function withRule(
-  input: MergeInput,
-  object: FieldNode,
-  declared: Json | undefined,
-  merged: Merged,
-  rule: PlacedRule,
-): Merged {
+function derivedFieldOf(object: FieldNode, merged: Merged, rule: PlacedRule): DerivedField {
   const node = rule.keys.reduce<FieldNode>(childNode, object);
   const { live } = node;
   const derivedIn = (side: Json | undefined) => rule.value(sourceIn(side, rule.sourceKeys), objectOf(side));
@@ -56,20 +69,21 @@ function withRule(
   const fitsSource = isLive(derivedIn(object.live));
   const next = derivedIn(merged.next);
   const edits = changesOfSource(merged, rule);
-  const isOutdated = fitsSource && edits.length > 0 && !isLive(next);
-  if (declared === null)
-    return !fitsSource || isOutdated || rule.isNeverStored ? merged : asCleared(merged, node, rule);
-  if (declared !== undefined || live === undefined) return merged;
-  // A value that a step has applied or left to others has its own rules, whatever it equals.
-  const isOfStep = node.applied != null || wasApplied(input, node) || isLetGo(input, node);
-  if (isOfStep || memberAt(merged.next, rule.keys) === undefined) return merged;
+  return { rule, node, next, edits, fitsSource, isOutdated: fitsSource && edits.length > 0 && !isLive(next) };
+}
+
+/**
+ * Gives an undeclared field the value for its new source: a job's new URI also becomes its token's audience. A value
+ * that a person has chosen stays, and gets a note if it matched the old source.
+ */
+function followSource(input: MergeInput, field: DerivedField, merged: Merged): Merged {
+  const { rule, node, next, isOutdated } = field;
+  const isCarried = node.live !== undefined && memberAt(merged.next, rule.keys) !== undefined;
+  if (!isCarried || isOfStep(input, node)) return merged;
   const about = { path: node.path, source: rule.from };
   const leftBehind: MergeNote[] = isOutdated ? [{ kind: 'left behind', ...about }] : [];
   if (rule.isNeverStored) return withFindings(merged, leftBehind);
-  // Somebody has changed the source, and the value with it. The update puts both back.
-  const isUndone = isOutdated && edits.every(isUndo) && fitsBaseline(input, node, next);
-  const isChosen = input.memory?.chosen?.includes(node.appliedPath) || !(fitsBaseline(input, node, live) || isUndone);
-  if (isChosen || !fitsSource) return withFindings(merged, [{ kind: 'chosen', path: node.path }, ...leftBehind]);
+  if (isChosenByPerson(input, field)) return withFindings(merged, [{ kind: 'chosen', path: node.path }, ...leftBehind]);
   if (!isOutdated) return merged;
   const before = shownLive(input, node) ?? null;
   return {
@@ -78,6 +92,19 @@ function withRule(
     managed: withMember(merged.managed, rule.keys, next ?? null),
     findings: [...merged.findings, { kind: 'derived', node, ...about, before, after: next ?? null }],
   };
+}
+
+/** A value that a step has applied or left to others has its own rules, whatever it equals. */
+function isOfStep(input: MergeInput, node: FieldNode): boolean {
+  return node.applied != null || wasApplied(input, node) || isLetGo(input, node);
+}
+
+/** A value is a person's if Google would derive another, if the log says so, or if it has changed since the last apply. */
+function isChosenByPerson(input: MergeInput, { node, next, edits, fitsSource, isOutdated }: DerivedField): boolean {
+  if (!fitsSource || input.memory?.chosen?.includes(node.appliedPath)) return true;
+  // Somebody has changed the source, and the value with it. The update puts both back.
+  const isUndone = isOutdated && edits.every(isUndo) && fitsBaseline(input, node, next);
+  return !fitsBaseline(input, node, node.live) && !isUndone;
 }
 
 function withFindings(merged: Merged, findings: readonly MergeNote[]): Merged {
@@ -95,12 +122,14 @@ function isUndo({ node, after }: Changed): boolean {
   return jsonEquals(node.applied, after);
 }
 
-/** `null` asks for Google's own value, which the field has already. */
-function asCleared(merged: Merged, { path, live }: FieldNode, { keys }: PlacedRule): Merged {
-  if (memberAt(merged.managed, keys) !== null) return merged;
+/** `null` asks for Google's own value. If the field has that already, there is nothing to clear. */
+function asCleared({ rule, node, fitsSource, isOutdated }: DerivedField, merged: Merged): Merged {
+  const { path, live } = node;
+  const hasGooglesValue = fitsSource && !isOutdated && !rule.isNeverStored;
+  if (!hasGooglesValue || memberAt(merged.managed, rule.keys) !== null) return merged;
   return {
     ...merged,
-    next: withMember(merged.next, keys, live),
+    next: withMember(merged.next, rule.keys, live),
     findings: merged.findings.filter((one) => one.kind !== 'changed' || one.node.path !== path),
   };
 }

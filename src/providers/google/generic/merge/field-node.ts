@@ -156,7 +156,7 @@ export interface Merged {
   readonly managed: Json | undefined;
   /** The managed part of the live value, as Google returned it. */
   readonly seen: Json | undefined;
-  /** Like `seen`, but as declared wherever the live value satisfies the step. */
+  /** Like `seen`, but as declared where the live value satisfies the step. A changed list element stays as seen. */
   readonly normalized: Json | undefined;
   readonly findings: readonly MergeNote[];
 }

@@ -50,9 +50,12 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   const { live, applied } = decided.input;
   if (after !== null && jsonEquals(memberAt(live, keys), after)) return null;
   const isAmong = (paths: readonly Json[]) => paths.some((path) => isAtOrBelow(field, String(path)));
-  // To stop managing a field, a step removes it and lists it in `create_only`.
-  if (isAmong(resource.createOnly))
-    return after !== null ? CREATE_ONLY : isAmong(listOf(applied?.['@create_only'])) ? LEFT_AS_IT_IS : null;
+  if (isAmong(resource.createOnly)) {
+    if (after !== null) return CREATE_ONLY;
+    // To stop managing a field, a step removes it and lists it in `create_only` in the same edit. That needs no note.
+    const wasCreateOnly = isAmong(listOf(applied?.['@create_only']));
+    return wasCreateOnly ? LEFT_AS_IT_IS : null;
+  }
   const reported = [...change.leaves, ...change.dropped];
   const stored = resource.rules.compare.storedAs?.[field];
   if (touches(edit, reported) || reported.some(({ path }) => path === stored)) return null;

@@ -277,7 +277,7 @@ export interface StepProgress {
 export type WaitingRule = (live: JsonObject, step: StepProgress) => Readiness | undefined;
 
 /** The execution that a field's value has started. The step is done only when that execution has succeeded. */
-interface Execution {
+export interface Execution {
   /** The token's field. */
   readonly field: string;
   readonly token: string;

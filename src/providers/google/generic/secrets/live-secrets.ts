@@ -44,7 +44,7 @@ export interface KnownSecrets {
 /** Some APIs return a secret as it was sent, and some issue their own. */
 export function withoutLiveSecrets(live: Json, schema: Field, known: KnownSecrets = {}): Json {
   const { models = [], dropped = [], texts = [] } = known;
-  const derived = derivedSecrets(live, schema, known);
+  const derived = fieldsDerivedFromSecrets(live, schema, known);
   const droppedPaths = dropped.map(withoutPositions);
   const hidden = hideCopies(hideLike(hideSecretPlaces(live), models), texts);
   return hideWhere(
@@ -58,10 +58,12 @@ export function withoutLiveSecrets(live: Json, schema: Field, known: KnownSecret
 }
 
 /**
- * The paths of the derived fields whose live value may come from a secret, because their source is one or was one. A
- * value is public again once the step has it, or its source, in plain text.
+ * Google fills in some fields from another field, as a token's audience from a job's URI. If that source is a secret, or
+ * was one, the copy must be hidden too. Returns the paths of those copies. A copy is public again once the step has it,
+ * or its source, in plain text.
  */
-export function derivedSecrets(live: Json, schema: Field, { models = [], dropped = [], hidden = [] }: KnownSecrets) {
+export function fieldsDerivedFromSecrets(live: Json, schema: Field, known: KnownSecrets) {
+  const { models = [], dropped = [], hidden = [] } = known;
   return Object.entries(schema.rules.update.derived ?? {}).flatMap(([path, rule]) => {
     const sources = valuesAlong(models, rule.from.split('.'));
     const wasSecret = hidden.includes(path) || dropped.some((outer) => isAtOrBelow(rule.from, withoutPositions(outer)));
