@@ -340,7 +340,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   if (hasErrors(diagnostics)) {
     const entries = entriesOf(context);
     const hinted = diagnostics.map((item) => withFieldHint(item, entries));
-    return { playbook: null, partial: partialOf(built, open, tokens), diagnostics: hinted };
+    return { playbook: null, partial: checkableParts(built, open, tokens), diagnostics: hinted };
   }
   const { stack = null } = open.settings;
   const outputsRead = open.variables.needs?.outputsRead ?? [];
@@ -387,22 +387,26 @@ function withStackGuard(step: Step, { settings, file, written }: OpenPlaybook): 
   return { ...step, guard: addGuards([...levels, ...own], step.address, written.root, file.findings) };
 }
 
-function partialOf(built: readonly Step[], open: OpenPlaybook, tokens: StepTokens): PartialPlaybook {
+/**
+ * Sorts the steps of a playbook that has errors, so that one run can report further problems. A `sound` step gets every
+ * check, and a `broken` one only that of its input. A step that would show a token gets none.
+ */
+function checkableParts(built: readonly Step[], open: OpenPlaybook, tokens: StepTokens): PartialPlaybook {
   const running = built.filter(({ skip }) => skip === null);
-  // Folder paths start at the guard's organisation. A placeholder keeps a broken guard from causing further errors.
-  const pinned = (step: Step): Step => ({
-    ...step,
-    guard: { ...NO_GUARD, ...step.guard, requireOrg: step.guard?.requireOrg ?? '0' },
-  });
-  const steps = open.hasBrokenGuard ? running.map(pinned) : running;
-  const valid = steps.filter((step) => !open.builder.broken.has(step.name) && !tokens.leakFrom(step));
-  const addresses = new Set(valid.map(({ address }) => address));
-  const loaded = valid.filter(({ dependsOn }) => dependsOn.every((address) => addresses.has(address)));
-  const sound = new Set(loaded.map(({ address }) => address));
+  const steps = open.hasBrokenGuard ? running.map(withPlaceholderOrg) : running;
+  const withoutErrors = steps.filter((step) => !open.builder.broken.has(step.name) && !tokens.leakFrom(step));
+  const usable = new Set(withoutErrors.map(({ address }) => address));
+  const soundSteps = withoutErrors.filter(({ dependsOn }) => dependsOn.every((address) => usable.has(address)));
+  const sound = new Set(soundSteps.map(({ address }) => address));
   const broken = entriesOf(open.context)
     .filter((entry) => entry.skip === null && !entry.isEmptyLoop && !sound.has(entry.steps[0]?.address ?? ''))
     .flatMap((entry) => brokenStepOf(entry, open.builder) ?? [])
     .filter(({ step }) => !tokens.leakFrom(step))
-    .map(({ step, isWhole }) => ({ step: open.hasBrokenGuard || !isWhole ? pinned(step) : step, isWhole }));
+    .map(({ step, isWhole }) => ({ step: open.hasBrokenGuard || !isWhole ? withPlaceholderOrg(step) : step, isWhole }));
   return { steps, sound, broken };
+}
+
+/** Folder paths start at the guard's organisation. A placeholder keeps a broken guard from causing further errors. */
+function withPlaceholderOrg(step: Step): Step {
+  return { ...step, guard: { ...NO_GUARD, ...step.guard, requireOrg: step.guard?.requireOrg ?? '0' } };
 }

@@ -74,25 +74,20 @@ interface Checkouts {
   readonly configPath: string;
 }
 
-function compareStacks(
-  { base, change, tip, configPath }: Checkouts,
-  own: ReadonlySet<string>,
-): readonly ComparedStack[] {
+/**
+ * Says of each stack whether the change selects it, and how it differs at the tip. A checkout has its stacks in the
+ * order of their needs, so a stack's needs are compared before it.
+ */
+function compareStacks(checkouts: Checkouts, own: ReadonlySet<string>): readonly ComparedStack[] {
+  const { change, tip, configPath } = checkouts;
   const stacks = new Map<string, ComparedStack>();
+  /** The stacks whose files the change edits, and those that need one of them. */
   const touched = new Set<string>();
   for (const [name, reading] of change.stacks) {
-    const { environment, needs, readers, doubt } = reading;
+    const { environment, needs, doubt } = reading;
     const needed = needs.flatMap((need) => stacks.get(need) ?? []);
-    const changedNeed = needed.find(({ reason }) => reason !== null);
-    const failsOnlyIn = (other: Checkout | null) =>
-      other === null || (other.stacks.get(name)?.doubt === 'fails' && doubt !== 'fails');
-    const [firstReader] = base?.stacks.get(name)?.readers.length === 0 ? readers : [];
-    const reason: SelectionReason | null =
-      (base && differenceOf(name, base, change, configPath)) ??
-      (failsOnlyIn(base) ? { kind: 'base_fails' } : null) ??
-      (firstReader === undefined ? null : { kind: 'first_reader', stack: firstReader }) ??
-      (changedNeed ? { kind: 'needs', stack: changedNeed.name } : doubt && { kind: doubt });
-    const later = tip && differenceOf(name, change, tip, configPath);
+    const reason = whySelected(checkouts, name, reading, needed);
+    const laterEdit = tip && differenceOf(name, change, tip, configPath);
     if ((reason !== null && 'path' in reason) || needs.some((need) => touched.has(need))) touched.add(name);
     stacks.set(name, {
       ...filesOf(name, reading, change),
@@ -101,16 +96,39 @@ function compareStacks(
       hasUnknownFiles: doubt === 'files_unknown',
       isOfJob: own.has(name),
       reason,
-      atTip: later ?? (failsOnlyIn(tip) ? { kind: 'tip_fails' } : null),
-      behindTip: touched.has(name) && tip !== change ? mergedSince(name, { base, tip, configPath }) : null,
-      isCoveredLater: later !== null || needed.some(({ isCoveredLater }) => isCoveredLater),
+      atTip: laterEdit ?? (failsOnlyIn(tip, name, reading) ? { kind: 'tip_fails' } : null),
+      behindTip: touched.has(name) && tip !== change ? mergedSince(name, checkouts) : null,
+      isCoveredLater: laterEdit !== null || needed.some(({ isCoveredLater }) => isCoveredLater),
     });
   }
   return [...stacks.values()];
 }
 
+/** Ordinarily a stack is selected because one of its files differs from the base. Null if nothing selects it. */
+function whySelected(
+  { base, change, configPath }: Checkouts,
+  name: string,
+  reading: StackReading,
+  needed: readonly ComparedStack[],
+): SelectionReason | null {
+  const edit = base && differenceOf(name, base, change, configPath);
+  if (edit !== null) return edit;
+  if (failsOnlyIn(base, name, reading)) return { kind: 'base_fails' };
+  const [reader] = reading.readers;
+  const hadNoReader = base?.stacks.get(name)?.readers.length === 0;
+  if (reader !== undefined && hadNoReader) return { kind: 'first_reader', stack: reader };
+  const selectedNeed = needed.find(({ reason }) => reason !== null);
+  if (selectedNeed !== undefined) return { kind: 'needs', stack: selectedNeed.name };
+  return reading.doubt && { kind: reading.doubt };
+}
+
+/** Whether the `other` checkout can't load a stack that the change can, or has no valid infra.yaml at all. */
+function failsOnlyIn(other: Checkout | null, name: string, inChange: StackReading): boolean {
+  return other === null || (other.stacks.get(name)?.doubt === 'fails' && inChange.doubt !== 'fails');
+}
+
 /** Another merge's edit of the stack. One of the pipeline's files does not count, nor does a tip that can't load it. */
-function mergedSince(stack: string, { base, tip, configPath }: Omit<Checkouts, 'change'>): StackDifference | null {
+function mergedSince(stack: string, { base, tip, configPath }: Checkouts): StackDifference | null {
   if (base === null || tip === null || tip.stacks.get(stack)?.doubt === 'fails') return null;
   if (!base.stacks.has(stack) && !tip.stacks.has(stack)) return null;
   return differenceOf(stack, base, { ...tip, pipeline: base.pipeline }, configPath);

@@ -127,23 +127,33 @@ export function placeReturn(context: Advising, step: EditedStep): readonly Advis
   return edits.map((edit) => ({ ...edit, alone: { otherwise: null } }));
 }
 
-/** Empty if the key is inside a shipped module, and no input sets it. */
+/**
+ * Says where the user has to write an advised edit: in which file, on which step, and which other stacks read that file.
+ * `depth` picks the step of `step.chain`; by default it is the step itself, and 0 is the outermost `use` around it. For
+ * a step of a shipped module, the edit goes to the input that sets the key. Empty if no input does.
+ */
 export function placeEdit(
   context: Advising,
   step: EditedStep,
   edit: PlainEdit,
   depth = step.chain.length - 1,
 ): readonly AdvisedEdit[] {
-  const { rendered, chain } = step;
-  return placeInChain(context, step, edit, depth).map((placed) => {
-    const mayBeUndo = rendered !== undefined && !edit.liftsProtection && placed.otherStacks.length > 0;
-    if (!mayBeUndo || !undoesEdit(context.ownership.model, rendered, edit, placed) || isOwnValue(context, placed))
-      return placed;
-    // A variable would keep the mistaken value for the other stacks.
-    const written = chain.find(({ name, file }) => name === placed.step && file === placed.file);
-    const expression = written?.expressionAt(keysOf(placed)) ?? '';
-    return { ...placed, alone: undefined, undoesTemplate: !CONSTANT.test(expression) };
-  });
+  return placeInChain(context, step, edit, depth).map((placed) =>
+    undoesSharedMistake(context, step, edit, placed) ? forAllStacks(step, placed) : placed,
+  );
+}
+
+/** Whether the edit takes back a mistaken one that other stacks have read too. */
+function undoesSharedMistake(context: Advising, { rendered }: EditedStep, edit: PlainEdit, placed: AdvisedEdit) {
+  if (rendered === undefined || edit.liftsProtection || placed.otherStacks.length === 0) return false;
+  return undoesEdit(context.ownership.model, rendered, edit, placed) && !isOwnValue(context, placed);
+}
+
+/** Drops the form for one stack alone, whose variable would keep the mistaken value for the other stacks. */
+function forAllStacks({ chain }: EditedStep, placed: AdvisedEdit): AdvisedEdit {
+  const written = chain.find(({ name, file }) => name === placed.step && file === placed.file);
+  const expression = written?.expressionAt(keysOf(placed)) ?? '';
+  return { ...placed, alone: undefined, undoesTemplate: !CONSTANT.test(expression) };
 }
 
 const CONSTANT = /^(?:'[^']*'|[\d.]+|true|false|omit)$/;

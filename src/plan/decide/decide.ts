@@ -479,26 +479,28 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: Observation): void
     const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
     block(run, diagnostic('NOT_OURS', detail));
   } else if (prepared.options.baseline === true) decideBaseline(run);
-  else decideAcceptance(prepared, run, seen);
+  else decideAdoptExisting(prepared, run, seen);
 }
 
 /**
- * Decides `adopt`, to record the resource with its live values. Decides `none` instead if the stack owns the resource
- * with those values already, no undeclared field has changed, `--take-over` ends no claim, and `--include-found` does
- * not take it over. Under `exec` the change is always `adopt`.
+ * Decides the adoption of a resource that exists. Ordinarily the change is `adopt`, which records the live values in the
+ * log. It is `none` if the log has all of that already.
  */
-function decideAcceptance(prepared: Prepared, run: Deciding, seen: PresentObservation): void {
+function decideAdoptExisting(prepared: Prepared, run: Deciding, seen: PresentObservation): void {
   run.diff = diffToAdopt(run, seen);
   if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
   const isNamedStep = isTargeted(run.item, prepared.options) && run.held?.reason !== 'excluded';
   const takesFound = adoptsFound(prepared) && isNamedStep && isFound(run);
+  // `--take-over` and `--include-found` change the ownership, even if the log has the same values.
   const isRecorded = isAdopted(run) && run.takenClaims.length === 0 && !takesFound;
-  const fields = changesToAccept(run, newestEntry(run));
-  if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
+  const changedUndeclared = changesToAccept(run, newestEntry(run));
+  if (changedUndeclared.length > 0)
+    run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields: changedUndeclared };
   // Under `exec` the change stays `adopt` even if it is recorded already, so that the step's `confirm` digest still
   // matches on a second run.
-  const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
+  const isDone = isRecorded && changedUndeclared.length === 0 && prepared.verb !== 'exec';
   decide(run, isDone ? 'none' : 'adopt', ...seen.warnings.filter(({ code }) => !OF_UPDATE.includes(code)));
+
   // Adopting one found resource must not make its dependencies deletable, even if they have changes to accept.
   const takesDependency = !isNamedStep && !isRecorded && !isDeletable(run);
   if (adoptsFound(prepared) && takesDependency) setHold(run, run.held ?? { reason: 'dependency' });

@@ -4,6 +4,7 @@
 import type { FieldDiff } from '../../core/changes/change.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import type { FieldMemory, ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
 import { type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
@@ -17,6 +18,8 @@ interface UsedVersion {
   readonly createdAt: string;
   /** A run has added it under a name that an earlier version may have had. */
   readonly isRemade: boolean;
+  /** Its step in this plan. Undefined for a version that another stack publishes. */
+  readonly step?: StepRun;
 }
 
 export function isVersionStep({ item }: DeclaredStep): boolean {
@@ -34,10 +37,10 @@ function remakes(run: DecidedStep): boolean {
 }
 
 function usedVersions(run: ObservedStep): readonly UsedVersion[] {
-  const planned = versionStepsOf(run).map((version) => {
-    const resource = objectOf(objectOf(version.result.data)['resource']);
-    const isRemade = version.owned?.memory?.version?.is_remade === true;
-    return { urn: version.urn, name: textAt(resource, 'name'), createdAt: textAt(resource, 'createTime'), isRemade };
+  const planned = versionStepsOf(run).map((step) => {
+    const resource = objectOf(objectOf(step.result.data)['resource']);
+    const [name, createdAt] = [textAt(resource, 'name'), textAt(resource, 'createTime')];
+    return { urn: step.urn, name, createdAt, isRemade: step.owned?.memory?.version?.is_remade === true, step };
   });
   const published = (run.item.step.sources?.urns ?? []).flatMap((urn) => {
     const { resourceId, memory: { version } = {} } = run.ownership.entryOf(urn) ?? {};
@@ -48,27 +51,32 @@ function usedVersions(run: ObservedStep): readonly UsedVersion[] {
 }
 
 /**
- * Set if the step's resource may hold an earlier version of the same name as the one that it uses now. Has the creation
- * times of both, or null for one that is not known.
+ * Finds a secret version that was made again under the same name since the step's resource got it. Returns the creation
+ * times of the new and the old version, with null for one that is not known. Ordinarily there is none: undefined.
  */
 export function remadeVersionOf(run: StepRun): FieldDiff | undefined {
   const { step, reconcile } = run.item;
   if (step.sources === undefined || run.kind !== 'ensure' || reconcile === 'adopt') return undefined;
-  const [versions, steps] = [usedVersions(run), versionStepsOf(run)];
+  const versions = usedVersions(run);
   if (versions.length === 0) return undefined;
   const entry = newestEntry(run);
-  const logged = entry?.memory?.used_versions;
-  const isBehind = ({ urn, name, createdAt, isRemade }: UsedVersion, index: number) => {
-    const version = steps[index];
-    if (version !== undefined && (remakes(version) || (entry === null && version.change === 'create'))) return true;
-    // A recording hides the time, which then shows no other version.
-    const hasTime = createdAt !== '' && !isHidden(createdAt);
-    if (logged !== undefined) return hasTime && (logged[name] ?? createdAt) !== createdAt;
-    // A fact without times is older than any version that is marked as remade.
-    return isRemade && (entry?.resultsOf?.includes(urn ?? '') ?? SOURCES in objectOf(entry?.lastDesired));
-  };
-  const remade = versions.find(isBehind);
-  return remade && { desired: remade.createdAt || null, actual: logged?.[remade.name] ?? null };
+  const remade = versions.find((version) => isRemadeByPlan(version, entry) || isRemadeSince(version, entry));
+  return remade && { desired: remade.createdAt || null, actual: entry?.memory?.used_versions?.[remade.name] ?? null };
+}
+
+/** `user` is the log's entry of the resource that uses the version. Without one, it may hold any older version. */
+function isRemadeByPlan({ step }: UsedVersion, user: Owned | null): boolean {
+  return step !== undefined && (remakes(step) || (user === null && step.change === 'create'));
+}
+
+/** Whether the version is another than the one that the fact of its `user` has under that name. */
+function isRemadeSince({ urn, name, createdAt, isRemade }: UsedVersion, user: Owned | null): boolean {
+  const loggedTimes = user?.memory?.used_versions;
+  // A recording hides the time, which then shows no other version.
+  const hasTime = createdAt !== '' && !isHidden(createdAt);
+  if (loggedTimes !== undefined) return hasTime && (loggedTimes[name] ?? createdAt) !== createdAt;
+  // A fact without times is older than any version that is marked as remade.
+  return isRemade && (user?.resultsOf?.includes(urn ?? '') ?? SOURCES in objectOf(user?.lastDesired));
 }
 
 /** The versions that the log has already, for a fact that gives the resource no new one. */

@@ -50,7 +50,7 @@ export function moduleOpener(
     count.uses += 1;
     const stepsOfLoop = (entry.iterations()?.length ?? 1) * module.written.steps.length;
     if (Math.max(count.steps, stepsOfLoop) <= MAX_STEPS && count.uses <= MAX_USES)
-      return openUse({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
+      return instantiateModule({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
     const detail = `The playbook has more than ${MAX_STEPS} steps, or more than ${MAX_USES} uses of modules, after loops.`;
     count.firstRefused ??= entry;
     const { context, written } = count.firstRefused;
@@ -65,7 +65,12 @@ interface Call {
   readonly module: Module;
 }
 
-function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleUse | null {
+/**
+ * Sets a module up for one step that says `use`, or for one iteration of that step's loop. The module's steps get a
+ * context of their own: the inputs from `with`, the caller's defaults under the module's, and the guards of both.
+ * Null if `with` has an error, which is then reported.
+ */
+function instantiateModule(call: Call, openModule: PlaybookContext['openModule']): ModuleUse | null {
   const { entry, iteration, tool, module } = call;
   const { written, sources } = module;
   const caller = entry.context;
@@ -75,32 +80,34 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
   const usedAt = positionOf(nodeAt(entry.written.node, ['use']));
   const findings = caller.findings.within(usedAt, (path) => module.paths.has(path));
   const inputs = new InputValues({ declared: written.inputs, workload: sources.workload, given, findings });
-  const inherited = merged(caller.defaults, tool.node);
+
+  const callersDefaults = merged(caller.defaults, tool.node);
   const guards = [readGuard(written.defaults, 'the module', findings), readGuard(tool.node, 'the step', findings)];
-  const outer = caller.keys(iteration);
-  const own = new KeyLevel({
+  const callersKeys = caller.keys(iteration);
+  const ownKeys = new KeyLevel({
     node: written.defaults,
-    outer,
+    outer: callersKeys,
     renderer: (level, apart = findings) => new Renderer({ ...context, findings: apart, keys: () => level }),
     refusalOf: (key, place) => conflictWithInput(key, place, call, context),
   });
   const context: PlaybookContext = {
     ...caller,
     findings,
-    keys: () => own,
+    keys: () => ownKeys,
     variables: caller.variables.forModule({
       ...sources,
       inputs,
-      keys: () => ({ own, inherited: outer }),
+      keys: () => ({ own: ownKeys, inherited: callersKeys }),
     }),
     results: new StepIndex(written.name, null),
-    defaults: merged(inherited, written.defaults),
+    defaults: merged(callersDefaults, written.defaults),
     guards: [...guards.flatMap((level) => level ?? []), ...caller.guards],
     inherited: (node) => (node.origin === sources.origin ? null : (isTracing) => fromCaller.read(node, isTracing)),
-    scope: scopeOf(call, inherited ?? tool.node),
+    scope: scopeOf(call, callersDefaults ?? tool.node),
     openModule,
   };
   for (const step of written.steps) context.results.add(new WorkflowEntry(step, context, entry.prefix));
+
   let hasFlow = false;
   return {
     context,

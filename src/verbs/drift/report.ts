@@ -31,10 +31,7 @@ export function reportOf(
   resources: readonly DriftEntry[],
   { unselected_resources, unreadResults = [] }: Unchecked,
 ): DriftReport & { readonly gaps: readonly Gap[] } {
-  const { gaps, leftOut } = countOmissions(
-    checks.flatMap(({ omissions }) => omissions),
-    request.now,
-  );
+  const omissions = omissionsByReason(checks, request.now);
   return {
     format_version: FORMAT_VERSION,
     command: 'drift',
@@ -51,35 +48,42 @@ export function reportOf(
       ...gapsOf({ unselected_resources }),
       ...secretsGap(checks.flatMap(({ uncomparedSecrets }) => uncomparedSecrets)),
       ...gapsOf({ unread_results: unreadResults.length }).map((gap) => ({ ...gap, items: unreadResults.flat() })),
-      ...gaps,
+      ...notCheckedAmong(omissions),
     ],
-    leftOut,
+    leftOut: leftOutAmong(omissions),
     diagnostics: checks.flatMap(({ entry, remarks }) => (entry === null ? [] : remarks)),
   };
 }
 
-/** Sorts the parts that no comparison covered into "Not checked" and "Left out". */
-function countOmissions(
-  omissions: Check['omissions'],
-  now: number,
-): { readonly gaps: readonly Gap[]; readonly leftOut: readonly LeftOut[] } {
-  const distinct = new Map(omissions.map((omission, at) => [omission.of ?? at, omission]));
-  const groups = groupBy([...distinct.values()], ({ reason, expiresAt = now }): string =>
+/** The parts of resources that no comparison covered, by the reason. */
+type Omissions = ReadonlyMap<string, Check['omissions']>;
+
+/** A part that several checks report counts once. An SSH key that outlasts any login has a reason of its own. */
+function omissionsByReason(checks: readonly Check[], now: number): Omissions {
+  const all = checks.flatMap(({ omissions }) => omissions);
+  const distinct = new Map(all.map((omission, at) => [omission.of ?? at, omission]));
+  return groupBy([...distinct.values()], ({ reason, expiresAt = now }): string =>
     expiresAt > now + LONGEST_LOGIN_MS ? 'expiring_keys' : reason,
   );
-  const leftOut = Object.entries(LEFT_OUT).flatMap(([reason, why]) => {
-    const what = groups.get(reason)?.map(({ urn, path }) => `${urn} ${path}`);
+}
+
+/** The report's "Left out": the parts that `drift` ignores on purpose. */
+function leftOutAmong(omissions: Omissions): readonly LeftOut[] {
+  return Object.entries(LEFT_OUT).flatMap(([reason, why]) => {
+    const what = omissions.get(reason)?.map(({ urn, path }) => `${urn} ${path}`);
     return what === undefined ? [] : { why, what: what.sort(compareText) };
   });
-  const counted = gapsOf(Object.fromEntries([...groups].map(([reason, { length }]) => [reason, length])));
-  const pathsOf = (reason: GapReason) => [...new Set(groups.get(reason)?.map(({ path }) => path))].sort(compareText);
-  const items = (groups.get('undeclared_values') ?? []).map(
-    ({ urn, step = nameInUrn(urn), path }) => `${step}'s ${path}`,
-  );
-  const gaps = counted.map((gap) => {
-    if (gap.reason === 'undeclared_values') return { ...gap, items };
-    if (gap.failed) return { ...gap, causes: causesOf(groups.get(gap.reason)?.map(({ why }) => why) ?? []) };
-    return OF_INPUTS.includes(gap.reason) ? { ...gap, names: pathsOf(gap.reason) } : gap;
+}
+
+/** The report's "Not checked": a count for each reason, with names or causes where the count alone would not help. */
+function notCheckedAmong(omissions: Omissions): readonly Gap[] {
+  const counts = Object.fromEntries([...omissions].map(([reason, { length }]) => [reason, length]));
+  return gapsOf(counts).map((gap) => {
+    const parts = omissions.get(gap.reason) ?? [];
+    if (gap.reason === 'undeclared_values')
+      return { ...gap, items: parts.map(({ urn, step = nameInUrn(urn), path }) => `${step}'s ${path}`) };
+    if (gap.failed) return { ...gap, causes: causesOf(parts.map(({ why }) => why)) };
+    if (!OF_INPUTS.includes(gap.reason)) return gap;
+    return { ...gap, names: [...new Set(parts.map(({ path }) => path))].sort(compareText) };
   });
-  return { gaps, leftOut };
 }

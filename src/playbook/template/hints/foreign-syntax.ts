@@ -66,31 +66,76 @@ function filterCalled(name: string): string | undefined {
   return FILTER_NAMES.includes(name) ? name : FILTER_SYNONYMS.get(name);
 }
 
-/** `a.name(b)` is `name(a, b)`, but for the order of `split`. */
-function call(name: string, [first, ...rest]: readonly string[], isMethod: boolean): string | null {
+/** A call in another tool's syntax. The method call `a.name(b)` has `a` as its first argument. */
+interface Call {
+  readonly name: string;
+  readonly first: string;
+  readonly rest: readonly string[];
+  readonly isMethod: boolean;
+}
+
+/** Rewrites a call. Most become a filter on their first argument: `lower(a)` is `a | lower`. Null leaves it as it is. */
+function rewrittenCall(name: string, [first, ...rest]: readonly string[], isMethod: boolean): string | null {
   if (first === undefined || (!isMethod && ['range', 'dict', 'map', 'list'].includes(name))) return null;
-  const [value, [second, third]] = [grouped(first), rest];
-  if (second !== undefined) {
-    // Ansible's `lookup` starts with the name of a plugin.
-    if (name === 'lookup' && /^['"]/.test(first))
-      return /^.(?:ansible\.builtin\.)?env.$/.test(first) ? `env[${second}]` : null;
-    if (name === 'get' || name === 'lookup') return `${value}[${second}] | default(${third ?? 'none'})`;
-    if (name === 'join' || (name === 'split' && !isMethod)) {
-      const [operand, separator] = /^['"]/.test(second) && !/^['"]/.test(first) ? [first, second] : [second, first];
-      return `${grouped(operand)} | ${name}(${separator})`;
-    }
-    if (name === 'startswith') return `(${value}[:${grouped(second)} | length] == ${second})`;
-    if (name === 'endswith') return `(${value}[-(${grouped(second)} | length):] == ${second})`;
-    if (name === 'contains') return `(${grouped(second)} in ${value})`;
-    if (name === 'concat') return `(${[first, ...rest].map(grouped).join(' + ')})`;
-    if (name === 'min' || name === 'max') return `[${[first, ...rest].join(', ')}] | ${name}`;
-    if (name === 'coalesce') return value + rest.map((one) => ` | default(${one}, true)`).join('');
-    if (name === 'merge' || name === 'try')
-      return value + rest.map((one) => ` | ${filterCalled(name)}(${one})`).join('');
-  }
+  const call = { name, first, rest, isMethod };
+  const [second] = rest;
+  const ownForm = OWN_FORMS.get(name);
+  return ownForm !== undefined && second !== undefined ? ownForm(call, second) : asFilter(call);
+}
+
+function asFilter({ name, first, rest, isMethod }: Call): string | null {
   // Python's methods of these names do something else.
   const filter = isMethod && ['format', 'count'].includes(name) ? undefined : filterCalled(name);
-  return filter === undefined ? null : `${value} | ${filter}${rest.length === 0 ? '' : `(${rest.join(', ')})`}`;
+  if (filter === undefined) return null;
+  return `${grouped(first)} | ${filter}${rest.length === 0 ? '' : `(${rest.join(', ')})`}`;
+}
+
+type Form = (call: Call, second: string) => string | null;
+
+/** The calls with two or more arguments that are no plain filter here. */
+const OWN_FORMS: ReadonlyMap<string, Form> = new Map(
+  Object.entries<Form>({
+    get: asIndex,
+    lookup: (call, second) => (isString(call.first) ? asPluginLookup(call, second) : asIndex(call, second)),
+    join: withSeparator,
+    split: (call, second) => (call.isMethod ? asFilter(call) : withSeparator(call, second)),
+    startswith: ({ first }, start) => `(${grouped(first)}[:${grouped(start)} | length] == ${start})`,
+    endswith: ({ first }, end) => `(${grouped(first)}[-(${grouped(end)} | length):] == ${end})`,
+    contains: ({ first }, element) => `(${grouped(element)} in ${grouped(first)})`,
+    concat: ({ first, rest }) => `(${[first, ...rest].map(grouped).join(' + ')})`,
+    min: asFilterOfList,
+    max: asFilterOfList,
+    coalesce: ({ first, rest }) => grouped(first) + rest.map((one) => ` | default(${one}, true)`).join(''),
+    merge: asFilterForEach,
+    try: asFilterForEach,
+  }),
+);
+
+function isString(argument: string): boolean {
+  return /^['"]/.test(argument);
+}
+
+function asIndex({ first, rest: [, fallback = 'none'] }: Call, key: string): string {
+  return `${grouped(first)}[${key}] | default(${fallback})`;
+}
+
+/** Ansible's `lookup` starts with the name of a plugin. Only `env` has a counterpart here. */
+function asPluginLookup({ first }: Call, variable: string): string | null {
+  return /^.(?:ansible\.builtin\.)?env.$/.test(first) ? `env[${variable}]` : null;
+}
+
+/** The separator comes first, as in Terraform, unless only the second argument is a string. */
+function withSeparator({ name, first }: Call, second: string): string {
+  const [operand, separator] = isString(second) && !isString(first) ? [first, second] : [second, first];
+  return `${grouped(operand)} | ${name}(${separator})`;
+}
+
+function asFilterOfList({ name, first, rest }: Call): string {
+  return `[${[first, ...rest].join(', ')}] | ${name}`;
+}
+
+function asFilterForEach({ name, first, rest }: Call): string {
+  return grouped(first) + rest.map((one) => ` | ${filterCalled(name)}(${one})`).join('');
 }
 
 /** `[for x in LIST : x.name]` and `LIST[*].name`. A looped step is a map. */
@@ -131,10 +176,13 @@ const RULES: readonly (readonly [pattern: string, edit: Edit])[] = [
     (list, key, path) => (key === '*' ? attributes(list, path) : null),
   ],
   [String.raw`${START}\[(_+)\]`, comprehension],
-  [String.raw`${START}(\w+)\((_*)\)`, (name, args) => (KEYWORD.test(name) ? null : call(name, atCommas(args), false))],
+  [
+    String.raw`${START}(\w+)\((_*)\)`,
+    (name, args) => (KEYWORD.test(name) ? null : rewrittenCall(name, atCommas(args), false)),
+  ],
   [
     String.raw`${START}(${OPERAND})\.(\w+)\((_*)\)`,
-    (owner, name, args) => call(name, [owner, ...atCommas(args)], true),
+    (owner, name, args) => rewrittenCall(name, [owner, ...atCommas(args)], true),
   ],
   [String.raw`(?<=\|\s*)(\w+)`, (name) => filterCalled(name) ?? null],
 ];
