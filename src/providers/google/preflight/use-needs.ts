@@ -1,5 +1,5 @@
 // The permissions that a write needs on the other resources that it names.
-import { eachLeaf, memberAt, textsIn } from '../../../core/value-paths.ts';
+import { dottedPath, eachLeaf, memberAt, textsIn } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { display, knownAfterApply, referencesIn, type Value } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
@@ -22,7 +22,7 @@ export function useNeeds(
   const needs: Need[] = [];
   eachLeaf(fields, (text, keys) => {
     if (typeof text !== 'string') return;
-    const path = keys.join('.').replace(/\.\d+/g, '');
+    const path = dottedPath(keys);
     const field = `${write.declaration.action.resourceType} ${path}`;
     const declared = memberAt(write.desired, keys) ?? null;
     const linked = declaredName(declared, places);

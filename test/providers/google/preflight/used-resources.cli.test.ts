@@ -163,7 +163,12 @@ it.each([
 it("asks nothing for a name that only Google's agent or the application uses", async () => {
   const cloud = await openCloud();
   const kmsKeyName = `${LIBRARY}/locations/europe-west1/keyRings/main/cryptoKeys/disks`;
-  for (const step of [disk({ diskEncryptionKey: { kmsKeyName } }), service('ours', { args: [DISK] })]) {
+  const annotated = google('it', 'run.services.ensure', {
+    name: `${PROJECT}/locations/europe-west1/services/app`,
+    annotations: { '2nd-disk': DISK },
+    template: { containers: [{ image: 'app:1' }] },
+  });
+  for (const step of [disk({ diskEncryptionKey: { kmsKeyName } }), service('ours', { args: [DISK] }), annotated]) {
     expect((await preflight(cloud, [step])).first?.answer).toBe('yes');
     expect(questionsOf(cloud).join()).not.toContain(LIBRARY);
   }
