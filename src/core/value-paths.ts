@@ -4,6 +4,7 @@
 //   labels.app.kubernetes.io/name  Nothing is escaped, and a map's key may have dots. Only the value tells where it ends.
 //   containers[app].image          Brackets lead to an element of a list, by its name or another key,
 //   rules[0].action                or by its position if it has no key.
+//   env[HOSTS[0].name].value       A name may have dots and brackets itself. It ends where its opening bracket is closed.
 //   rules[]                        In a finding's hash: an added element, wherever it stands.
 //   containers.image               A dotted path has no brackets, and means the field of every element. Rule tables and
 //                                  `create_only` have this form.
@@ -40,9 +41,68 @@ export function topField(path: string): string {
   return path.replace(/[.[].*/s, '');
 }
 
+/** A list's element on a path. `spec.containers[app].image` has the `list` `spec.containers` and the `rest` `image`. */
+interface PathElement {
+  readonly list: string;
+  /** The text in the brackets: a key or a position. */
+  readonly name: string;
+  readonly rest: string;
+}
+
+/** The elements that the path leads through, outermost first. */
+export function elementsOn(path: string): readonly PathElement[] {
+  return bracketsIn(path).map(({ open, close }) => ({
+    list: path.slice(0, open),
+    name: path.slice(open + 1, close),
+    rest: path.slice(close + 1).replace(/^\./, ''),
+  }));
+}
+
+/** For the rest of a path that has reached a list, such as `[app].image`. */
+export function elementAtStart(path: string): PathElement | undefined {
+  return elementsOn(path).find(({ list }) => list === '');
+}
+
+/** Undefined unless the path means a whole element. */
+export function elementAtEnd(path: string): PathElement | undefined {
+  return path.endsWith(']') ? elementsOn(path).find(({ rest }) => rest === '') : undefined;
+}
+
+/** `containers[app].image` gives `['containers', '[app]', 'image']`. A map's key with dots gives several parts. */
+export function pathParts(path: string): readonly string[] {
+  const [element] = elementsOn(path);
+  const fields = (element?.list ?? path).split('.').filter(Boolean);
+  return element === undefined ? fields : [...fields, `[${element.name}]`, ...pathParts(element.rest)];
+}
+
 /** The dotted form of a path: `containers[app].image` gives `containers.image`. */
 export function withoutPositions(path: string): string {
-  return path.replace(/\[.*?\]/g, '');
+  return bracketsIn(path).reduceRight((kept, { open, close }) => kept.slice(0, open) + kept.slice(close + 1), path);
+}
+
+/** The offsets of the brackets around each element's name. */
+function bracketsIn(path: string, from = 0): readonly { readonly open: number; readonly close: number }[] {
+  const open = path.indexOf('[', from);
+  const close = open === -1 ? undefined : closingBracket(path, open);
+  return close === undefined ? [] : [{ open, close }, ...bracketsIn(path, close)];
+}
+
+/**
+ * The bracket that pairs with the one at `open`. If the name has a bracket without a partner, it is the first one after
+ * which a path can go on. Undefined if there is none: the text is then part of a map's key.
+ */
+function closingBracket(path: string, open: number): number | undefined {
+  let firstPossible: number | undefined;
+  let depth = 0;
+  for (let at = open; at < path.length; at++) {
+    if (path[at] === '[') depth++;
+    if (path[at] !== ']') continue;
+    depth--;
+    const isPossible = ['.', '[', undefined].includes(path[at + 1]);
+    if (isPossible && depth <= 0) return at;
+    if (isPossible) firstPossible ??= at;
+  }
+  return firstPossible;
 }
 
 /** A map's key that is a number counts too, since only the value could tell the two apart. */

@@ -1,7 +1,12 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../src/core/secrets/secret.ts';
 import {
+  dottedPath,
   eachLeafBelow,
+  elementAtEnd,
+  elementAtStart,
+  elementsOn,
   hasPath,
   isAtOrBelow,
   isBelow,
@@ -10,15 +15,17 @@ import {
   mapLeaves,
   memberAt,
   pathKeys,
+  pathParts,
   placeText,
   scalarTextsIn,
   textsIn,
+  topField,
   valueAt,
   valuesAt,
   withoutPositions,
   withValue,
 } from '../../src/core/value-paths.ts';
-import { unknownOf } from '../../src/core/values/value.ts';
+import { type Json, unknownOf } from '../../src/core/values/value.ts';
 
 const LATE = unknownOf(['projects/', { address: 'project', path: 'resource.id' }]);
 const SERVICE = { containers: [{ image: 'app:1', port: 8080 }], 'a.b': true, note: '', gone: null };
@@ -28,6 +35,78 @@ it('takes fields and elements to be below a path, and no longer name', () => {
   expect(paths.filter((path) => isAtOrBelow(path, 'disk'))).toEqual(paths.slice(0, 3));
   expect(paths.filter((path) => isBelow(path, 'disk'))).toEqual(paths.slice(1, 3));
   expect(paths.filter((path) => isRelated(path, 'disk.size'))).toEqual(paths.slice(0, 2));
+});
+
+describe('a path through elements whose names have dots and brackets', () => {
+  const text = fc.string({ unit: fc.constantFrom('a', '0', '.', ' ', '/', '\n'), maxLength: 3 });
+  const around = (inner: fc.Arbitrary<string>) =>
+    fc.tuple(text, inner, text).map(([before, inside, after]) => `${before}[${inside}]${after}`);
+  const names = fc
+    .array(fc.oneof(text, around(text), around(around(text))), { maxLength: 2 })
+    .map((all) => all.join(''));
+  const fields = fc.constantFrom('disk', 'disks', 'env');
+  const routes = fc.array(fc.record({ field: fields, name: fc.option(names) }), { minLength: 1, maxLength: 4 });
+  type Route = readonly { readonly field: string; readonly name: string | null }[];
+  const partsOf = (route: Route) => route.map(({ field, name }) => (name === null ? [field] : [field, `[${name}]`]));
+  const pathOf = (route: Route) =>
+    partsOf(route)
+      .map((parts) => parts.join(''))
+      .join('.');
+
+  it('is taken apart as it was built', () => {
+    fc.assert(
+      fc.property(routes, (route) => {
+        const path = pathOf(route);
+        const elements = route.flatMap(({ field, name }, at) => {
+          const list = pathOf([...route.slice(0, at), { field, name: null }]);
+          return name === null ? [] : { list, name, rest: pathOf(route.slice(at + 1)) };
+        });
+        expect(elementsOn(path)).toEqual(elements);
+        expect(elementAtEnd(path)).toEqual(route.at(-1)?.name === null ? undefined : elements.at(-1));
+        expect(elementAtStart(path.slice(topField(path).length))?.name).toBe(route[0]?.name ?? undefined);
+        expect(pathParts(path)).toEqual(partsOf(route).flat());
+        expect(withoutPositions(path)).toBe(route.map(({ field }) => field).join('.'));
+      }),
+    );
+  });
+
+  it('is at or below another only if it starts with all its parts', () => {
+    fc.assert(
+      fc.property(routes, routes, routes, (shared, one, other) => {
+        const route = [...shared, ...one];
+        for (const outer of [shared, route, other, [...shared, ...other]]) {
+          const parts = partsOf(route).flat();
+          const startsAlike = partsOf(outer)
+            .flat()
+            .every((part, at) => part === parts[at]);
+          expect(isAtOrBelow(pathOf(route), pathOf(outer))).toBe(startsAlike);
+        }
+      }),
+    );
+  });
+
+  it('leads, in its dotted form, to the value whose place it is', () => {
+    fc.assert(
+      fc.property(routes, (route) => {
+        const root = route.reduceRight<Json>(
+          (inner, { field, name }) => ({ [field]: name === null ? inner : [{ name, value: inner }] }),
+          'leaf',
+        );
+        const keys = route.flatMap(({ field, name }) => (name === null ? [field] : [field, '0', 'value']));
+        const dotted = withoutPositions(placeText(root, keys));
+        expect(dotted).toBe(dottedPath(keys));
+        expect(valuesAt(root, dotted.split('.'))).toMatchObject([{ value: 'leaf', keys }]);
+      }),
+    );
+  });
+
+  it.each([
+    ['access[serviceAccount:p.svc.id.goog[ns/sa]].role', 'access.role'],
+    ['rules[a [b].ports[0]', 'rules.ports'],
+    ['rules[a] b].ports[0]', 'rules.ports'],
+    ['labels.a[0]b', 'labels.a[0]b'],
+    ['labels.a[b', 'labels.a[b'],
+  ])('%s has the dotted form %s', (path, dotted) => expect(withoutPositions(path)).toBe(dotted));
 });
 
 describe('a walk through lists', () => {

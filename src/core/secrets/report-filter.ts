@@ -2,7 +2,7 @@
 // what may be shown, so a field that nobody has thought of is hidden.
 
 import { inlineValue } from '../text/inline-value.ts';
-import { elementName, type Keys, withoutPositions } from '../value-paths.ts';
+import { elementName, elementsOn, type Keys, withoutPositions } from '../value-paths.ts';
 import { hiddenOption, holdsHiddenSetting, REDACTED } from '../values/redaction-marks.ts';
 import { isJsonObject, type Json, objectOf, textAt } from '../values/value.ts';
 import { isCredentialText } from './credential-texts.ts';
@@ -111,11 +111,7 @@ export function reportFilter(
 
   return {
     value: (value, path = '') =>
-      shownValue(
-        value,
-        path === '' ? [] : withoutPositions(path).split('.'),
-        /\[([^[]*)\][^[]*$/.exec(path)?.[1] ?? '',
-      ),
+      shownValue(value, path === '' ? [] : withoutPositions(path).split('.'), elementsOn(path).at(-1)?.name ?? ''),
     sentence: shownSentence,
     path: (path) => hidden().reduce(withoutName, path),
   };

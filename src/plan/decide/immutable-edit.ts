@@ -1,3 +1,4 @@
+import { pathParts } from '../../core/value-paths.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { fieldsTakingNewNames } from '../checks/renamed-source.ts';
@@ -14,7 +15,7 @@ export function hasImmutableEdit(run: StepRun): boolean {
  * difference with another cause, such as the cloud's normalisation, would come back after every replacement.
  */
 function isEdited(run: StepRun, path: string): boolean {
-  const keys = path.split(/[.[]/);
+  const keys = pathParts(path);
   // A resource may be adopted so that it can be replaced. What differed then is still to be applied.
   const hasAccepted = memoryOfAdoption(run).adoption !== undefined && !neverAppliedFields(run).includes(keys[0] ?? '');
   let before: Json | undefined = hasAccepted ? lastPlaybookValues(run) : run.recorded;

@@ -6,7 +6,7 @@ import { editsBetween, type InputEdit, touches } from '../../core/changes/edits-
 import type { PlainEdit } from '../../core/command-hints.ts';
 import { originOf } from '../../core/log/fold.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
-import { elementName } from '../../core/value-paths.ts';
+import { elementAtStart, elementName, topField } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { type Json, listOf, memberOf } from '../../core/values/value.ts';
 import { lastPlaybookValues } from '../facts/values-before-adoption.ts';
@@ -43,13 +43,17 @@ function editedAmong(paths: readonly string[], run: StepRun, live: PresentObserv
 function partAt(value: Json, path: string): Json {
   if (path === '') return value;
   if (Array.isArray(value)) {
-    const [, name, rest = path] = /^\[(.*?)\]\.?(.*)/.exec(path) ?? [];
+    const { name, rest = path } = elementAtStart(path) ?? {};
     const elements = listOf(value).filter((element) => name === undefined || elementName(element) === name);
     const parts = elements.map((element) => partAt(element, rest)).filter((part) => part !== null);
     return parts.length === 0 ? null : parts;
   }
   // A map's key may have dots, and may stand in brackets.
-  const [, key = '', rest = ''] = /^\[(.*?)\]\.?(.*)/.exec(path) ?? /^([^.[]+)\.?(.*)/.exec(path) ?? [];
+  const field = topField(path);
+  const { name: key, rest } = elementAtStart(path) ?? {
+    name: field,
+    rest: path.slice(field.length).replace(/^\./, ''),
+  };
   const whole = memberOf(value, path);
   if (whole !== undefined) return { [path]: whole };
   const part = partAt(memberOf(value, key) ?? null, rest);

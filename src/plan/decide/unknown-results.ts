@@ -3,7 +3,7 @@
 
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
-import { isAtOrBelow, isPosition, isRelated, memberAt } from '../../core/value-paths.ts';
+import { elementsOn, isAtOrBelow, isPosition, isRelated, memberAt } from '../../core/value-paths.ts';
 import {
   display,
   displayObject,
@@ -28,7 +28,9 @@ import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
  * change that value, such as a service's URL when only its image changes. Otherwise it gives undefined.
  */
 export function stableResults({ live, diff, desired, item: { spec } }: DecidedStep) {
-  const changed = differencesOf({ diff, leaves: live?.change.leaves }).map(({ path }) => path.replace(/\[.*/, ''));
+  const changed = differencesOf({ diff, leaves: live?.change.leaves }).map(
+    ({ path }) => elementsOn(path)[0]?.list ?? path,
+  );
   const isTouched = (path: string) => changed.some((one) => isRelated(one, path));
   const declared = displayObject(desired);
   return (keys: readonly string[]): Json | undefined => {

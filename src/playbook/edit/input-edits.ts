@@ -3,6 +3,7 @@ import { diffArrays } from 'diff/lib/diff/array.js';
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { elementAtEnd, elementAtStart } from '../../core/value-paths.ts';
 import {
   displayObject,
   isJsonObject,
@@ -52,12 +53,12 @@ export function withWholeBlocks(differences: readonly InputDiff[], declared: Jso
 /** Null if the input has no such field, or writes it in another form. */
 export function inputEdits(input: JsonObject, difference: InputDiff): readonly InputEdit[] | null {
   const { path, desired, actual, unsetPath } = difference;
-  const extraElement = desired === null ? /^(.*?)\[[^[]*\]$/.exec(path) : null;
-  const found = locate(input, `.${extraElement?.[1] ?? path}`, []);
+  const extraElement = desired === null ? elementAtEnd(path) : undefined;
+  const found = locate(input, `.${extraElement?.list ?? path}`, []);
   if (found === null) return null;
   const { keys, value } = found;
   if (unsetPath === path) return [{ kind: 'remove', keys }];
-  if (extraElement === null) return hasSameForm(value, desired) ? editsBetween(value, actual, keys) : null;
+  if (extraElement === undefined) return hasSameForm(value, desired) ? editsBetween(value, actual, keys) : null;
   return Array.isArray(value) ? [{ kind: 'insert', keys: [...keys, value.length], value: actual }] : null;
 }
 
@@ -110,7 +111,7 @@ function locate(value: Json, path: string, keys: Keys): { readonly keys: Keys; r
 /** The members that the start of the path may name, with the length of that name. */
 function membersAt(value: Json, path: string) {
   if (Array.isArray(value)) {
-    const id = /^\[(.*?)\](?=$|[.[])/.exec(path)?.[1];
+    const id = elementAtStart(path)?.name;
     if (id === undefined) return [];
     const elements = value.map((member, key) => ({ key, member, length: id.length + 2 }));
     // Plans name an element by its `name`, by another member that tells the elements apart, or by its position.

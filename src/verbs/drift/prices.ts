@@ -9,7 +9,7 @@ import type { Priced } from '../../core/prices/price.ts';
 import { priceSubjects } from '../../core/prices/pricing.ts';
 import { asLastApplied, type PriceSubject } from '../../core/prices/subjects.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
-import { isPosition } from '../../core/value-paths.ts';
+import { isPosition, pathParts } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, listOf, memberOf, objectOf } from '../../core/values/value.ts';
 import type { CheckRequest } from './request.ts';
@@ -90,7 +90,7 @@ function formerValues({ live, unmanaged }: Modified, diff: Diff): ReadonlyMap<st
 
 function withValues(fields: JsonObject, values: ReadonlyMap<string, Json>, applied: JsonObject): JsonObject {
   let all: Json = fields;
-  for (const [path, value] of values) all = replaced(all, path.match(/\[[^\]]*\]|[^.[]+/g) ?? [], value, applied);
+  for (const [path, value] of values) all = replaced(all, pathParts(path), value, applied);
   return objectOf(all);
 }
 

@@ -86,6 +86,14 @@ test.each([
   expect(filterOf(kind).value(text, path)).toBe(shown);
 });
 
+test('an element with brackets in its name is filtered like any other', () => {
+  const condition = 'conditions[CPU [MEAN]].conditionThreshold.comparison';
+  expect(filterOf('monitoring.alertPolicies').value('COMPARISON_GT', condition)).toBe('COMPARISON_GT');
+  const variable = (name: string) =>
+    filterOf('run.services').value('4711m', `template.containers[app].env[${name}].value`);
+  expect([variable('LIMITS[0]'), variable('DB_PASSWORD[0]')]).toEqual(['4711m', REDACTED]);
+});
+
 test("no free text of a Yandex kind shows a token, and no field of it shows a URL's query", () => {
   const free = /^serverless.* environment$| (variables|args|command|payload|spec|policy|metadata)$/;
   const tried = ALL_KINDS.flatMap(({ kind, fields, requests }) =>

@@ -28,6 +28,14 @@ test("an undeclared field's earlier value is filtered like its live one", () => 
   ]);
 });
 
+test('a sensitive field covers an element with brackets in its name', () => {
+  const path = 'conditions[CPU [MEAN]].conditionThreshold.thresholdValue';
+  const entry = driftEntry({ leaves: [{ field: 'conditions', path, desired: 1, actual: 2, changeable: 'yes' }] });
+  expect(shownEntry(entry, reportFilter(undefined, null), ['conditions']).leaves).toMatchObject([
+    { path: 'conditions', desired: REDACTED, actual: REDACTED },
+  ]);
+});
+
 test('a member without a row passes neither the door nor ndjson, at any depth', () => {
   const next = { ofNextYear: TOKEN };
   const leaf = { field: 'size', path: 'size', desired: 1, actual: 2, changeable: 'yes', ...next } as const;

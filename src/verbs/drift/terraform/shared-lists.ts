@@ -7,7 +7,7 @@ import type { DriftEntry } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
-import { isAtOrBelow, memberAt, valueAt, withValue } from '../../../core/value-paths.ts';
+import { elementAtEnd, isAtOrBelow, memberAt, valueAt, withValue } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { DriftIgnore } from '../../../playbook/config/project.ts';
 import type { PlacedPart, StateClaim, StateClaims, WrittenList } from './claims.ts';
@@ -96,7 +96,7 @@ export function ignoresOfParts(list: WrittenList, read: PresentObservation, desi
   const now = read.undeclared?.(desired);
   const live = [...(now?.elements ?? [])].map(([path, keys]) => ({ path, value: memberAt(now?.live, keys) ?? null }));
   const lost = read.change.leaves.map(({ path, desired }) => ({ path, value: desired }));
-  const elements = [...live, ...lost].filter(({ path }) => /^(.*)\[.*\]$/.exec(path)?.[1] === list.path);
+  const elements = [...live, ...lost].filter(({ path }) => elementAtEnd(path)?.list === list.path);
   return list.parts.flatMap(({ ignored: reason, address, keys }) => {
     if (reason === null) return [];
     const paths = elements.filter(({ value }) => keys.includes(list.keyOf(value))).map(({ path }) => path);

@@ -7,6 +7,7 @@ import { groupBy } from '../../../core/graph.ts';
 import { isPolicyError } from '../../../core/policies/findings.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import type { PlainProtection, ShownHold } from '../../../core/steps/hold-reasons.ts';
+import { withoutPositions } from '../../../core/value-paths.ts';
 import { escapeText } from '../../text.ts';
 import { hintSteps, type NextStep } from '../ending.ts';
 import { titledDiagnostics, valuesOf } from '../place-names.ts';
@@ -96,7 +97,7 @@ function withoutRepeats(step: PlanStep, one: Diagnostic): Diagnostic {
   if (step.held !== null && hintText(detail).endsWith(`: ${hintText(holdSentence(step))}.`))
     return { ...one, detail: '' };
   const [only, ...others] = step.leaves ?? [];
-  const path = others.length === 0 && only?.path.includes('[') ? only.path.replace(/\[.*?\]/g, '') : undefined;
+  const path = others.length === 0 && only?.path.includes('[') ? withoutPositions(only.path) : undefined;
   const isOfField = path !== undefined && typeof detail === 'string' && detail.startsWith(`${path} `);
   return isOfField ? { ...one, detail: `This field${detail.slice(path.length)}` } : one;
 }

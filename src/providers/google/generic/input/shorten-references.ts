@@ -2,7 +2,15 @@
 
 import type { Spelled } from '../../../../core/steps/catalogue.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
-import { eachLeaf, fieldKeys, type Keys, mapLeaves, memberAt, withValue } from '../../../../core/value-paths.ts';
+import {
+  eachLeaf,
+  fieldKeys,
+  type Keys,
+  mapLeaves,
+  memberAt,
+  withoutPositions,
+  withValue,
+} from '../../../../core/value-paths.ts';
 import { type Json, omit, textAt } from '../../../../core/values/value.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
@@ -39,7 +47,7 @@ export function withShortReferences(kind: ApiKind, step: WrittenInput, path: str
     });
     return written.every((text) => shortSpellings(text).length > 0) && written.some((text) => shortOf(field, text));
   };
-  const outer = path.replace(/\[.*?\](?=$|[.[])/g, '').split('.');
+  const outer = withoutPositions(path).split('.');
   const inForm = (form: keyof Spelled) =>
     mapLeaves(value, (leaf, keys) => {
       const field = [...outer, ...fieldKeys(keys)];

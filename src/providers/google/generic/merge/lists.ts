@@ -1,3 +1,4 @@
+import { elementAtStart } from '../../../../core/value-paths.ts';
 import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   canonicalJson,
@@ -249,7 +250,9 @@ export class ListMerge {
         return [...ofKind(findings, 'carried'), ...ofKind(findings, 'yielded').map(({ node }) => node)];
       },
     );
-    const members = carried.map(({ path }) => path.slice(this.#node.path.length).replace(/^\[.*?\]\./, ''));
+    const members = carried
+      .map(({ path }) => path.slice(this.#node.path.length))
+      .map((inList) => elementAtStart(inList)?.rest || inList);
     return members.length === 0 ? [] : [{ kind: 'doubtful', path: this.#node.path, carried: [...new Set(members)] }];
   }
 }

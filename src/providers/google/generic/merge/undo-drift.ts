@@ -11,7 +11,14 @@ import {
 } from '../../../../core/changes/reverts.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts';
-import { eachLeaf, isAtOrBelow, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
+import {
+  eachLeaf,
+  elementAtEnd,
+  isAtOrBelow,
+  type Keys,
+  memberAt,
+  withoutPositions,
+} from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
 import { displacedDefault, isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
@@ -43,9 +50,9 @@ export function undoOf(input: MergeInput, desired: Json, walked: Walked): Undo {
   };
 }
 
-const isElement = ({ path }: FormerValue) => path.endsWith(']');
-const listPathOf = ({ path }: FormerValue) => path.slice(0, path.lastIndexOf('['));
-const nameOf = ({ path }: FormerValue) => path.slice(path.lastIndexOf('[') + 1, -1);
+const isElement = ({ path }: FormerValue) => elementAtEnd(path) !== undefined;
+const listPathOf = ({ path }: FormerValue) => elementAtEnd(path)?.list ?? '';
+const nameOf = ({ path }: FormerValue) => elementAtEnd(path)?.name ?? '';
 const pathsOf = (fields: readonly FormerValue[]) => fields.map(({ path }) => path);
 const covers = (outer: Reversal, inner: Reversal) => inner.paths.every((path) => outer.paths.includes(path));
 

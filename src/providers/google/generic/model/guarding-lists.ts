@@ -1,4 +1,5 @@
 import type { Baseline } from '../../../../core/log/facts.ts';
+import { elementsOn } from '../../../../core/value-paths.ts';
 import { display, isUnknown, type JsonObject, objectOf, type ValueObject } from '../../../../core/values/value.ts';
 import { afterProject } from '../../tables/names.ts';
 
@@ -30,7 +31,7 @@ export function isEntryOfStep(name: string, entries: readonly ValueObject[]): bo
 /** The list's elements that a baseline remembers at paths such as `rules[100]`, each with its key. */
 export function entriesInBaseline(baseline: Baseline, list: string): readonly (readonly [string, JsonObject])[] {
   return Object.entries(baseline).flatMap(([path, mark]) => {
-    const [, holder, key = ''] = /^([^[]+)\[([^\]]+)\]$/.exec(path) ?? [];
-    return holder === list ? [[key, objectOf(mark)] as const] : [];
+    const [element] = elementsOn(path);
+    return element?.list === list && element.rest === '' ? [[element.name, objectOf(mark)] as const] : [];
   });
 }

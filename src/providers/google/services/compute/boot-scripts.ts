@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { elementsOn } from '../../../../core/value-paths.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
 import { isStoppedOrStopping } from './restart.ts';
 
@@ -12,7 +13,7 @@ export const BOOT_SCRIPTS: EditEffect = {
   hint: "Restart the machine when it suits you. To get a new machine for each such edit, list the field under replace_on; if it holds a secret, change the step's revision too.",
   holdsFor: ({ path }, { before, after }) => {
     const isStopped = [before, after].some(isStoppedOrStopping);
-    return !isStopped && READ_AT_BOOT.test(/\[(.*?)\]/.exec(path)?.[1] ?? '');
+    return !isStopped && READ_AT_BOOT.test(elementsOn(path)[0]?.name ?? '');
   },
 };
 

@@ -24,7 +24,7 @@ test('added labels, variables and metadata items go, and the other elements keep
   await withEnv(kept);
   await setMetadata(cloud, { kept: 'canary-2', 'enable-oslogin': 'TRUE' });
   await adopt(cloud);
-  await withEnv(kept, { name: 'DEBUG', value: 'canary-3' });
+  await withEnv(kept, { name: 'DEBUG', value: 'canary-3' }, { name: 'HOSTS[0]', value: 'canary-5' });
   await setMetadata(cloud, {
     kept: 'canary-2',
     'serial-port-enable': '1',
