@@ -3,6 +3,7 @@
 
 import { sameElementIn } from '../../core/changes/same-element.ts';
 import type { FieldMemory, ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import { spellsOutMarks } from '../../core/secrets/ssh-key-lists.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
@@ -24,8 +25,23 @@ const MOST_SUPERSEDED = 8;
 
 /** Empty unless the resource's last fact is an adoption. */
 export function memoryOfAdoption({ urn, ownership, owned }: ObservedStep): FieldMemory {
-  const entry = ownership.entryOf(urn ?? '') ?? owned;
+  return adoptionMemoryIn(ownership.entryOf(urn ?? '') ?? owned);
+}
+
+function adoptionMemoryIn(entry: Owned | null | undefined): FieldMemory {
   return (entry?.isAdoption && entry.memory) || {};
+}
+
+/** An adoption remembers only the fields that differ from the recorded ones. It has null for one that was not set. */
+function withDisplaced(recorded: Json, displaced: Json | undefined): JsonObject {
+  return { ...objectOf(recorded), ...objectOf(displaced) };
+}
+
+/** The entry with the playbook's values, or null unless an adoption has put others in their place. */
+export function entryBeforeAdoption(entry: Owned | null): Owned | null {
+  const { before_adoption: displaced } = adoptionMemoryIn(entry);
+  if (entry === null || displaced === undefined) return null;
+  return { ...entry, lastDesired: withDisplaced(entry.lastDesired, displaced) };
 }
 
 /** The values before the first of the adoptions since the last apply, and then those of each adoption. */
@@ -33,7 +49,7 @@ function versionsOf(run: ObservedStep, recorded: JsonObject): readonly JsonObjec
   const { before_adoption: displaced, adoption } = memoryOfAdoption(run);
   return [displaced, ...listOf(adoption?.superseded), {}].map((fields) => {
     const isAbsent = (field: string) => memberOf(fields, field) === null && run.declared[field] !== null;
-    const values = Object.entries({ ...recorded, ...objectOf(fields) }).filter(([field]) => !isAbsent(field));
+    const values = Object.entries(withDisplaced(recorded, fields)).filter(([field]) => !isAbsent(field));
     return objectOf(hideLike(Object.fromEntries(values), [run.declared]));
   });
 }

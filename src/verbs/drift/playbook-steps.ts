@@ -1,9 +1,9 @@
 import type { DriftEntry, PlaybookStep } from '../../core/documents/reports.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isAuthoritative } from '../../core/steps/authoritative-grants.ts';
-import { objectOf } from '../../core/values/value.ts';
 import type { Sessions } from '../../ownership/cloud-readers.ts';
 import { prepareAll } from '../../plan/decide/read-without-planning.ts';
+import { entryBeforeAdoption } from '../../plan/facts/values-before-adoption.ts';
 import { isEdited } from './edited-steps.ts';
 import type { DriftRequest } from './request.ts';
 import type { DriftSubjects } from './resources-to-check.ts';
@@ -27,7 +27,7 @@ export async function playbookSteps(
     const clearsField = step.droppedFields === 'clear' && withDropped.has(step.address);
     const differsFrom = (entry: Owned | null) => isEdited({ access: request, ownership, sessions }, item, entry);
     const differs = clearsField || (await differsFrom(owned));
-    const applied = differs === true && !clearsField ? beforeAdoption(owned) : null;
+    const applied = differs === true && !clearsField ? entryBeforeAdoption(owned) : null;
     return {
       address: step.address,
       stack: stackName(item.stack),
@@ -40,13 +40,6 @@ export async function playbookSteps(
     };
   });
   return await Promise.all(steps);
-}
-
-/** The entry with the playbook's values, or null unless an adoption has put others in their place. */
-function beforeAdoption(owned: Owned | null): Owned | null {
-  const displaced = owned?.isAdoption ? owned.memory?.before_adoption : undefined;
-  if (owned === null || displaced === undefined) return null;
-  return { ...owned, lastDesired: { ...objectOf(owned.lastDesired), ...objectOf(displaced) } };
 }
 
 export function hasChange(entries: readonly DriftEntry[]): boolean {
