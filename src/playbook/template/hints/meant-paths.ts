@@ -14,6 +14,9 @@ import type { TemplateSite } from './template-site.ts';
 const FOR_WORKLOAD = ['var', 'vars', 'variables', 'local', 'locals', 'input', 'inputs', 'with', 'params'];
 const FOR_ELEMENT = [ITEM, 'each', 'it', 'element'];
 const FOR_LOOP = ['loop', 'count', 'ansible_loop'];
+/** Terraform has a type, or `module`, before a name. */
+const TERRAFORM_PREFIX = /^(?:module|resources?|\w+_\w+)$/;
+const ONLY_IN_LOOP = 'only a step with `loop: <list>` has an element, `item`; a module gets it through `with`';
 
 /** A path as a template must spell it: a dash would be a minus. */
 function spelt(path: Path): string {
@@ -52,33 +55,50 @@ function dashedKey(name: string, path: Path, site: TemplateSite): string | null 
   return null;
 }
 
+/** For a first name that no template has. Mostly its root is missing, as in `region` for `workload.region`. */
 function forUnknownName(name: string, path: Path, site: TemplateSite): string | null {
   const [first = '', ...rest] = path;
-  const variables = keysOf(site.valueAt('workload', []));
   if (['null', 'nil'].includes(name)) return 'write none';
   if (has(site.iter, [name])) return inIterators([name, ...path], site);
-  if (variables.includes(name)) return write('workload', name, ...path);
-  if (FOR_WORKLOAD.includes(name)) {
-    const variable = nearest(String(first), variables);
-    return variable === null
-      ? `declare it under workload or inputs, and ${write('workload', ...path)}`
-      : write('workload', variable, ...rest);
-  }
+  if (variablesOf(site).includes(name)) return write('workload', name, ...path);
+
+  // Or it is another tool's word, as in `var.region`, `count.index`, `each.value` and `module.network.id`.
+  if (FOR_WORKLOAD.includes(name)) return asVariable(path, site);
   if (FOR_LOOP.includes(name) && /^index0?$/.test(String(first)) && site.iter !== null)
     return name === 'count' || first === 'index0' ? 'write iter.index' : 'write (iter.index + 1)';
-  if (FOR_ELEMENT.includes(name) || (site.iter !== null && nearest(name, [ITEM]) !== null))
-    return (
-      inIterators([name, ...path], site) ??
-      'only a step with `loop: <list>` has an element, `item`; a module gets it through `with`'
-    );
-  // Terraform has a type, or `module`, before the name.
-  if (/^(?:module|resources?|\w+_\w+)$/.test(name) && site.steps.includes(String(first)))
-    return inStep(String(first), rest, site);
-  const place = String(name === 'defaults' ? first : name).replace(/_id$/, '');
-  if (site.valueAt('infra', [place]) !== undefined) return write('infra', place);
-  const variable = nearest(name, RESERVED_NAMES) === null ? nearest(name, variables) : null;
+  if (meansElement(name, site)) return inIterators([name, ...path], site) ?? ONLY_IN_LOOP;
+  if (TERRAFORM_PREFIX.test(name) && site.steps.includes(String(first))) return inStep(String(first), rest, site);
+
+  return asPlace(name === 'defaults' ? String(first) : name, site) ?? asMisspelt(name, path, site);
+}
+
+function variablesOf(site: TemplateSite): readonly string[] {
+  return keysOf(site.valueAt('workload', []));
+}
+
+function asVariable(path: Path, site: TemplateSite): string {
+  const [name = '', ...rest] = path;
+  const variable = nearest(String(name), variablesOf(site));
+  if (variable !== null) return write('workload', variable, ...rest);
+  return `declare it under workload or inputs, and ${write('workload', ...path)}`;
+}
+
+function meansElement(name: string, { iter }: TemplateSite): boolean {
+  return FOR_ELEMENT.includes(name) || (iter !== null && nearest(name, [ITEM]) !== null);
+}
+
+/** `project_id` means `infra.project`. */
+function asPlace(name: string, site: TemplateSite): string | null {
+  const place = name.replace(/_id$/, '');
+  return site.valueAt('infra', [place]) === undefined ? null : write('infra', place);
+}
+
+/** A misspelt variable or step that also lacks its root. For a misspelt root, the error has its own hint. */
+function asMisspelt(name: string, path: Path, site: TemplateSite): string | null {
+  if (nearest(name, RESERVED_NAMES) !== null) return null;
+  const variable = nearest(name, variablesOf(site));
   if (variable !== null) return write('workload', variable, ...path);
-  const step = nearest(name, RESERVED_NAMES) === null ? nearest(name, site.steps) : null;
+  const step = nearest(name, site.steps);
   return step && inStep(step, path, site);
 }
 
@@ -93,8 +113,7 @@ function inStep(step: string, path: Path, site: TemplateSite): string | null {
 function inWorkload([first = '', ...rest]: Path, site: TemplateSite): string | null {
   const name = String(first);
   if (filled(site.workload, name, ...rest.map(String)) !== null) return IF_OPTIONAL;
-  const workload = site.valueAt('workload', []);
-  const variables = keysOf(workload);
+  const variables = variablesOf(site);
   if (variables.includes(name) || nearest(name, variables) !== null) return null;
   if (PLACE_KEYS.some((key) => key === name) && site.valueAt('infra', [name]) !== undefined)
     return write('infra', name);
