@@ -39,6 +39,17 @@ test('no file outside the kinds switches on a kind', () => {
   expect(matching(new RegExp(`(case|([tT]ype|kind) [=!]==) ${kind}`), outside)).toEqual([]);
 });
 
+test('only value-paths.ts compares field paths, or cuts them at their brackets', () => {
+  const copies = [
+    // `${path}.`.startsWith(`${outer}.`), and path === outer || path.startsWith(`${outer}.`)
+    /[pP]ath\}\.`\.startsWith\(|[pP]ath === (\w+) \|\| [\w.]+\.startsWith\(`\$\{\1\}[.[]`/,
+    // path.replace(/\[.*?\]/g, ''), and path.lastIndexOf('[') + 1
+    /[pP]ath\.(replace|match|split)\(\/(\\\[(\.|\[\^)|\[\.\[\])|[pP]ath\.(lastI|i)ndexOf\('\['\) \+/,
+  ];
+  const others = SOURCE_PATHS.filter((path) => !/^src\/(emulator\/|core\/value-paths\.ts)/.test(path));
+  expect(copies.flatMap((copy) => matching(copy, others))).toEqual([]);
+});
+
 test('every file that the pages on the architecture name exists', () => {
   const named = PAGES.flatMap((page) => filesNamedIn(read(`docs/${page}.md`)));
   expect(named.filter((path) => !SOURCE_PATHS.includes(path))).toEqual([]);
