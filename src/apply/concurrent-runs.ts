@@ -116,7 +116,10 @@ export class Races {
     return { ...lasting, shared: true };
   }
 
-  /** The newest fact's UID holds for all claims, so an outdated one would disown a resource that was just recreated. */
+  /**
+   * Gives the fact the UID that another run has just logged for the resource. The newest fact's UID holds for all
+   * claims, so an outdated one would disown a resource that was just recreated.
+   */
   #withNewMark(fact: ProviderFact): ProviderFact {
     if (this.#newMarks.size === 0 || !assertsOwnership(fact) || !this.#repeatsLoggedMark(fact)) return fact;
     const mark = this.#newMarks.get(this.#ownership.keyOf(fact.urn));
@@ -153,7 +156,10 @@ export class Races {
     return index.find(() => this.#containersOf(fact), states, mayContain);
   }
 
-  /** Two new groups with one display name get the same URN, if neither plan has seen the other. */
+  /**
+   * Refuses a URN that another run has just given to a different resource. Two new groups with one display name get the
+   * same URN, if neither plan has seen the other.
+   */
   #whyUrnIsTaken(fact: ProviderFact): Diagnostic | null {
     const isOfOther = (unique: string) => unique !== this.#uniqueUrnOf(fact);
     const other = this.#firstUrns
@@ -162,7 +168,10 @@ export class Races {
     return stale(other?.write, () => 'has given this URN to another resource since the plan');
   }
 
-  /** The log has one cloud id for a URN, so it would lose track of one of the two resources. */
+  /**
+   * Refuses a create if another run has just claimed the URN, and the cloud chooses the id. There would be two
+   * resources, and the log has only one cloud id for a URN.
+   */
   #whyMadeTwice({ urn, provider, resource_type, desired }: ProviderFact): Diagnostic | null {
     const claim = this.#claims.find(() => [urn]);
     const traits = claim && this.#ownership.catalogues.get(provider)?.traitsOf(resource_type);
@@ -283,7 +292,9 @@ export class Races {
     return [...found];
   }
 
-  /** A URN may name a container that no field does, such as the folder in which a provider sends its commands. */
+  /**
+   * The containers that only the URN names, and no field, such as the folder in which a provider sends its commands.
+   */
   #settingsOf({ provider, resource_type, urn, desired }: ProviderFact): readonly string[] {
     const catalogue = this.#ownership.catalogues.get(provider);
     const declaration = catalogue?.labels && catalogue.declarationOf(resource_type, urn, desired);
@@ -329,6 +340,10 @@ class WriteIndex {
     return undefined;
   }
 
+  /**
+   * The index keys of the names: each one's canonical URN. If the log does not link its project's id and number, a
+   * further key has a placeholder for the project, so that a lookup by either finds a write by the other.
+   */
   #keysOf(names: readonly string[], isLookup: boolean): ReadonlySet<string> {
     const ownership = this.#ownership;
     const keysOf = (name: string) => {
@@ -346,6 +361,7 @@ function placed({ urn, provider, resource_type, desired }: ProviderFact): Placed
   return { urn, provider, resourceType: resource_type, lastDesired: desired };
 }
 
+/** The `STALE` error for a conflict with another run's `write`, which `deed` describes. Null without such a write. */
 function stale(write: ConcurrentWrite | undefined, deed: (write: ConcurrentWrite) => Hint): Diagnostic | null {
   if (write === undefined) return null;
   const detail = sentence`a run of stack ${write.stack} ${deed(write)}. Nothing was sent or recorded for this step.`;

@@ -63,7 +63,10 @@ function failedReads({ change, present, diagnostics }: StepRun): readonly Diagno
   return errors.filter((found) => ['provider', 'auth', 'uncertain'].includes(faultOf(found)));
 }
 
-/** A pipeline's planner can't list a bucket's objects. Each new plan of its prune is then stale, and only this says why. */
+/**
+ * The errors of a delete that is blocked as not empty or in use, as warnings beside a stale digest. A pipeline's
+ * planner can't list a bucket's objects, so each new plan of its prune is stale, and only these say why.
+ */
 function blockedDelete({ change, diagnostics }: StepRun): readonly Diagnostic[] {
   if (change !== 'blocked') return [];
   return diagnostics

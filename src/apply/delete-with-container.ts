@@ -136,6 +136,7 @@ function isOccupiedBy(run: StepRun, other: StepRun): boolean {
   return run.assessment.occupants?.some((one) => hasIdOfOccupant(other, run, one) || one.urn === other.urn) === true;
 }
 
+/** Whether the step's delete failed because the cloud itself holds the resource for a while. */
 function isHeld({ end }: StepRun): boolean {
   return end?.diagnostics.some(isHeldByCloud) === true;
 }
@@ -143,6 +144,7 @@ function isHeld({ end }: StepRun): boolean {
 /** By blocked step. Each step of a needed stack asks about each step of the stacks that need it. */
 const WAITS_FOR_CLOUD = new WeakMap<StepRun, boolean>();
 
+/** Whether the cloud itself holds the resource of this delete, or of each failed delete that blocks it. */
 function waitsForCloud(execution: Execution, run: StepRun): boolean {
   if (run.change !== 'delete') return false;
   if (!run.endedAs('blocked')) return isHeld(run);

@@ -141,11 +141,13 @@ export function startExecution(request: ExecutionRequest): Execution {
 
 const isToCreate = ({ change, held }: StepRun) => change === 'create' && held === null;
 
+/** The actions with so many planned creates that one list can show their resources as absent. */
 function manyCreatesOf(runs: readonly StepRun[]): Execution['manyCreates'] {
   const byAction = groupBy(runs.filter(isToCreate), ({ item }) => item.spec.name);
   return new Set([...byAction].flatMap(([action, { length }]) => (length >= FEWEST_FOR_ABSENCE ? action : [])));
 }
 
+/** In a run with many creates, the addresses of those that no other step waits for. Otherwise empty. */
 function bulkCreatesOf(runs: readonly StepRun[]): ReadonlySet<string> {
   const creates = runs.filter(isToCreate);
   if (creates.length < FEWEST_BULK_CREATES) return new Set();
@@ -168,6 +170,7 @@ export function finish(execution: Execution, run: StepRun, end: StepEnd): void {
   } else conclude(execution, run, end);
 }
 
+/** Ends a step for good and reports it, with warnings if its resource is not ready or members stay in its list. */
 export function conclude(execution: Execution, run: StepRun, given: StepEnd): void {
   const warnings = given.isReadAnew ? readinessWarnings(given.readiness).map((one) => run.locate(one)) : [];
   const untold = [...warnings, ...stayingMembers(execution, run, given)].filter(

@@ -94,6 +94,10 @@ interface Issue {
   readonly made: ProviderFact;
 }
 
+/**
+ * Ends the step of a new key. Ordinarily every version has stored the secret, which is recorded. Otherwise the step
+ * fails, and the key is deleted again unless a version may hold it.
+ */
 function completeIssue(issue: Issue, versions: readonly StepRun[]): Promise<StepEnd> | StepEnd {
   const missing = versions.filter((version) => !version.endedAs('changed')).map(({ address }) => address);
   if (versions.length > 0 && missing.length === 0) return recordStored(issue);
@@ -105,6 +109,7 @@ function completeIssue(issue: Issue, versions: readonly StepRun[]): Promise<Step
   return ended('failed', unused(issue, detail));
 }
 
+/** The error for a key that was made and stays, although its secret may not be stored. */
 function unused({ run }: Issue, detail: Hint): Diagnostic {
   const hint = 'Apply again: that makes and stores another key, and then deletes all earlier keys of the step.';
   return run.locate(diagnostic('KEY_UNUSED', detail, { hint }));
@@ -148,7 +153,10 @@ export async function rotateKey(execution: Execution, run: StepRun, writer: Writ
   else execution.onEnd?.(run, run.end);
 }
 
-/** A queued step has an end, so that its dependants go on. It is reported only when its old keys are dealt with. */
+/**
+ * Ends a key's step, or queues it if it has old keys to delete. A queued step has an end, so that its dependants go on,
+ * but is reported only when its old keys are dealt with.
+ */
 function finishOrQueue(execution: Execution, run: StepRun, end: StepEnd): void {
   run.end = end;
   if (end.outcome === 'changed' && end.fact?.memory?.keys?.older.length) execution.rotations.push(run);
@@ -196,7 +204,10 @@ export async function deleteOldKeys(execution: Execution, writer: Writer): Promi
   }
 }
 
-/** Null if the old keys may go. Empty if they stay, and the plan has said why. */
+/**
+ * Why a rotation must keep its old keys: a user lacks the new key, or the run has stopped. Null if they may go. Empty
+ * if they stay, and the plan has said why.
+ */
 function whyOldKeysStay(execution: Execution, run: StepRun, older: readonly string[]): readonly Diagnostic[] | null {
   const { awaited = [], lagging = [] } = run.keyUsers ?? {};
   if (lagging.length > 0) return [];
@@ -221,6 +232,7 @@ async function withdraw(issue: Issue, cause: string): Promise<StepEnd> {
   return ended('failed', run.locate(diagnostic('KEY_UNUSED', detail)));
 }
 
+/** The fact to log once a new key is deleted again: the old key's values, or a delete if there was no old key. */
 function factAsBefore({ run: { live, owned }, made }: Issue): ProviderFact {
   const { memory: _memory, origin: _origin, protect: _protect, ...plain } = made;
   if (live === null || owned === undefined) return { ...plain, verb: 'delete', outcome: 'deleted' };

@@ -11,8 +11,8 @@ import type { StepRun } from '../plan/step-run.ts';
 import { type Execution, hasFailed } from './execution-state.ts';
 
 /**
- * Completes "<step> ..." if the step has not succeeded, and is null if it has. An unchanged step is judged like any
- * other, so a second run is as careful as the first.
+ * Why a step does not count as succeeded and ready, in words that follow its name: "is blocked". Null if it does. An
+ * unchanged step is judged like any other, so a second run is as careful as the first.
  */
 export function whyUnsuccessful(run: StepRun, results: Results): string | null {
   const { end } = run;

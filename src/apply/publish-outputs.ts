@@ -14,7 +14,10 @@ import type { StepRun } from '../plan/step-run.ts';
 import type { Journal } from './journal.ts';
 import { whyUnsuccessful } from './phase-gate.ts';
 
-/** The playbooks were rendered before the run had its locks. Empty if the log still has the values that they read. */
+/**
+ * An error for each needed stack whose outputs have changed since this run read them. That can happen because the
+ * playbooks are rendered before the run has its locks.
+ */
 export function changedNeeds({ playbook, target }: Prepared, rows: readonly StackRow[]): readonly Diagnostic[] {
   const dependants = (playbook.dependants ?? []).filter((one) => one.target === target);
   const changed = dependants
@@ -79,7 +82,10 @@ export class Publishing {
     });
   }
 
-  /** Null if the output keeps its published value. */
+  /**
+   * The change of an output with its value after the apply. Null if the output keeps its published value, because its
+   * steps have not succeeded or the value is still unknown.
+   */
   #finalOf(change: PlannedOutput): PlannedOutput | null {
     const { steps } = this.#run;
     const { output } = change;

@@ -110,7 +110,7 @@ function isSettled(obstacle: Obstacle | null): boolean {
   return obstacle === null || obstacle.kind === 'final';
 }
 
-/** The pauses count against the time even if the clock stands still. */
+/** The growing pauses between reads, until a limit is reached. They count as time even if the clock stands still. */
 function* pausesWithin({ ports: { clock }, hooks }: Execution, limits: ReturnType<typeof limitsOf>): Iterable<number> {
   const startedAt = clock.now();
   for (let reads = 0, sleptMs = 0; reads < limits.reads && !hooks.stop?.aborted; reads += 1) {
@@ -128,7 +128,10 @@ function systemSleep(ms: number, signal?: AbortSignal): Promise<void> {
   return setTimeout(ms, undefined, { signal }).catch(() => undefined);
 }
 
-/** `timeout` bounds the whole step, so the time of its write counts. `poll` only sets the pace of an `until`. */
+/**
+ * How long and how often to read until the resource is ready. `timeout` bounds the whole step, so the time of its write
+ * counts. With an `until`, `poll` only sets the pace.
+ */
 function limitsOf({ prepared }: Execution, { item: { step, spec } }: StepRun, end: StepEnd) {
   const { intervalMs, maxAttempts, maxWaitSecs } = pollLimits(step, spec, prepared.verb);
   const leftMs = step.timeoutMs === null ? null : step.timeoutMs - (end.durationMs ?? 0);
@@ -136,6 +139,7 @@ function limitsOf({ prepared }: Execution, { item: { step, spec } }: StepRun, en
   return { intervalMs, ms: Math.min(maxWaitSecs * 1000, leftMs ?? Number.POSITIVE_INFINITY), reads: maxAttempts };
 }
 
+/** Why the resource is not ready: it has failed, `until` is not met, or it is in progress. Null if it is ready. */
 function obstacleOf({ steps }: Execution, run: StepRun, { resource = null, readiness }: Sight): Obstacle | null {
   const [warning] = readinessWarnings(readiness);
   if (warning !== undefined && readiness?.kind === 'failed') return { kind: 'final', why: warning };
@@ -144,6 +148,7 @@ function obstacleOf({ steps }: Execution, run: StepRun, { resource = null, readi
   return warning !== undefined && readiness?.kind === 'in_progress' ? { kind: 'in_progress', why: warning } : null;
 }
 
+/** The obstacle as a `NOT_READY` error, once the time is up or the run is interrupted. */
 function givenUp(execution: Execution, { kind, why }: Obstacle): Obstacle {
   const cause = isInterrupted(execution) ? 'The run was interrupted' : 'The time was up';
   const detail = sentence`${cause} before the resource was ready. ${why.detail}`;

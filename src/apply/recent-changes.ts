@@ -55,7 +55,7 @@ export class RecentChanges {
   }
 }
 
-/** A deleted resource will never appear, so its earlier changes explain no refusal. */
+/** Drops a resource's changes from before its last delete. It will never appear, so they explain no refusal. */
 function sinceLastDeletions(newestFirst: readonly RecentChange[]): readonly RecentChange[] {
   const deleted = new Set<string>();
   return newestFirst.filter(({ urn, isDeletion }) => {

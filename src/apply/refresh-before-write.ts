@@ -57,6 +57,10 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   return ofRequest.length > 0 ? ended('refused', ...ofRequest) : null;
 }
 
+/**
+ * Whether to read the resource again before its write. Ordinarily yes if the plan's read is old or came from a list. A
+ * grant's write makes its own read.
+ */
 function needsNewRead({ ports }: Execution, run: StepRun): boolean {
   const { item } = run;
   const isOld = ports.clock.now() - Math.min(run.observedAt, run.readAheadAt) > FRESH_MS;
@@ -71,7 +75,10 @@ function needsNewRead({ ports }: Execution, run: StepRun): boolean {
   return isOld || run.live?.isListed === true || run.isNamedByLateRead || run.issuesKey;
 }
 
-/** Returns null, and gives the step the new read, if `now` still allows the planned write. */
+/**
+ * Compares `now`, the step as it was just read again, with the plan. If it still allows the planned write, gives the
+ * step the new read and returns null. Otherwise returns how the step ends: already done, failed or stale.
+ */
 async function compareWithPlan(execution: Execution, context: WriteContext, run: StepRun, now: StepRun) {
   // If a list said "absent" and the resource exists, the list may have lagged. The resource may then be older than the
   // plan, and nobody has reviewed taking it over. So that case goes on, and is refused as stale.
@@ -98,7 +105,10 @@ function stale(run: StepRun, difference: string, found: readonly Diagnostic[]): 
   return ended('refused', why, ...found.map((one) => run.locate(one)));
 }
 
-/** Such a part exists as soon as its container does. Its planned create reads it, and sets the declared fields. */
+/**
+ * Whether a resource that was to be created exists only because this run has created its container, which brings it
+ * along. That is no departure from the plan: the create reads it, and sets the declared fields.
+ */
 function cameWithContainer(run: StepRun, now: StepRun): boolean {
   if (run.change !== 'create' || now.change !== 'update') return false;
   const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
@@ -168,7 +178,7 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   return now;
 }
 
-/** False unless the step is one of many creates, and their shared session shows its resource as absent. */
+/** Whether a recent shared read shows the resource as absent. Always false unless the step is one of many creates. */
 export async function wasJustAbsent(execution: Execution, run: StepRun): Promise<boolean> {
   if (run.change !== 'create' || run.settlement !== null || !execution.manyCreates.has(run.item.spec.name))
     return false;

@@ -6,7 +6,7 @@ import { stayingAccess, wayToRevoke } from '../plan/access/unsent-revocations.ts
 import { type Gain, isStep, type StepEnd, type StepRun } from '../plan/step-run.ts';
 import { type Execution, ended, finish } from './execution-state.ts';
 
-/** Blocks each step of a batch that lacks a successor. */
+/** Blocks each revocation whose successor, such as the member's new role, neither exists nor is in the batch. */
 export function keepUnreplaced(execution: Execution, batch: readonly StepRun[]): void {
   const together = new Set(batch.map(({ address }) => address));
   for (const run of batch) {
@@ -15,7 +15,7 @@ export function keepUnreplaced(execution: Execution, batch: readonly StepRun[]):
   }
 }
 
-/** Completes the end of a revocation that has failed with a successor in its own request. */
+/** If a revocation has failed together with its successor, adds a warning that names the access which stays. */
 export function withStayingAccess(
   execution: Execution,
   run: StepRun,
@@ -39,7 +39,7 @@ function whyUnreplaced(execution: Execution, run: StepRun, coming: ReadonlySet<s
   return missing === undefined ? null : staysWithout(execution, run, missing, accessEndedBy(run));
 }
 
-/** The entries that the update of a list must not revoke yet, each with a gain that its member lacks. */
+/** The entries that an access list must not lose yet, each with the new grant that its member still lacks. */
 export function waitingMovers({ movers }: StepRun) {
   return movers.flatMap(({ lost, gains }) => {
     const missing = gains.find((gain) => !isGiven(gain));
@@ -51,6 +51,7 @@ function isGiven(gain: Gain): boolean {
   return isStep(gain) && (gain.awaitsLastPart || gain.endedAs('changed', 'noop'));
 }
 
+/** The error for access that is not revoked, because its successor `missing` does not exist yet. */
 export function staysWithout({ prepared }: Execution, run: StepRun, missing: Gain, lost: readonly Access[]) {
   const fate = isStep(missing)
     ? `${missing.address} was not ${missing.change === 'update' ? 'updated' : 'created'}`

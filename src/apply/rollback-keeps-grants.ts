@@ -44,6 +44,7 @@ export async function revokedSince(
   return revoked.filter((access) => access !== undefined);
 }
 
+/** Why a rollback keeps a new grant, if it does: its member has lost older access, and would be left with neither. */
 export function whyGainStays(
   ownership: Ownership,
   { fact, address }: Pick<Create, 'fact' | 'address'>,

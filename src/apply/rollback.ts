@@ -48,6 +48,7 @@ export async function rollBack(execution: Execution): Promise<readonly Diagnosti
   return incomplete;
 }
 
+/** Why nothing of the stack may be undone: the run was aborted, or has removed old resources already. Else null. */
 function whyNoRollback({ abort, steps }: Execution, stack: string): string | null {
   if (abort.aborted) return 'the run was stopped';
   const isOfStack = (address: string) => steps.get(address)?.stack === stack;
@@ -57,6 +58,10 @@ function whyNoRollback({ abort, steps }: Execution, stack: string): string | nul
   return [...steps.values()].some(isRemoved) ? 'the resources that the new ones replace may be gone' : null;
 }
 
+/**
+ * Deletes the resources of the `created` steps again, in the given order, and gives each step its new outcome. A
+ * resource stays if an unfinished step or another stack needs it.
+ */
 async function undoSteps(execution: Execution, created: readonly StepRun[]): Promise<void> {
   const runs = [...execution.steps.values()];
   const edges = new Map(runs.map(({ address, item }) => [address, item.dependsOn]));
@@ -227,7 +232,10 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   }
 }
 
-/** A resource that stays may name a created one by its URL or address, which no fact has. */
+/**
+ * Tells the graph the URLs and addresses of the created resources. A resource that stays may name them so, and no fact
+ * has them.
+ */
 async function addLiveNames(graph: UseGraph, { ownership, creates }: Rollback<Create>): Promise<void> {
   for (const create of creates) {
     const owned = ownership.entryOf(create.fact.urn);
@@ -238,6 +246,7 @@ async function addLiveNames(graph: UseGraph, { ownership, creates }: Rollback<Cr
   }
 }
 
+/** The result for a created resource that the rollback keeps, with the `reason` in words. */
 function retained(ownership: Ownership, { fact }: Create, reason: Reason): Undone {
   const { kind, why } = reason;
   const owned = ownership.entryOf(fact.urn);

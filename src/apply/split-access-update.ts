@@ -11,7 +11,10 @@ import { staysWithout, waitingMovers } from './revoke-after-grant.ts';
 
 type BatchWriter = (execution: Execution, batch: readonly StepRun[]) => Promise<void>;
 
-/** If this succeeds, the step has an end, so that its dependants go on. Only `writeLastPart` reports it. */
+/**
+ * Sends an access list's update without the revocations that must wait. If that succeeds, the step has an end, so that
+ * its dependants go on. Only `writeLastPart` reports it.
+ */
 export async function writeFirstPart(execution: Execution, run: StepRun, write: BatchWriter): Promise<void> {
   const end = await writePart(execution, run, write).catch(failedWith);
   if (!isSuccess(end)) return finish(execution, run, end);
@@ -19,7 +22,7 @@ export async function writeFirstPart(execution: Execution, run: StepRun, write: 
   run.awaitsLastPart = true;
 }
 
-/** Revokes the entries of the members who have their new access by now. Any other mover blocks the step. */
+/** Revokes the entries of the members who have their new access by now. If one still lacks it, the step is blocked. */
 export async function writeLastPart(execution: Execution, run: StepRun, write: BatchWriter): Promise<void> {
   const first = run.end;
   if (first === null) throw new TypeError(`the first write of ${run.address} did not end`);

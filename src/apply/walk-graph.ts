@@ -120,6 +120,7 @@ class Walker {
       else this.#release([run]);
   }
 
+  /** Hands each ready step on: a write to the queue, a read to the cloud, and any other step's facts to the log. */
   async #takeReady(): Promise<void> {
     const ready = this.#ready;
     const unwritten: StepRun[] = [];
@@ -142,6 +143,10 @@ class Walker {
     this.#release(unwritten);
   }
 
+  /**
+   * How a ready step ends without being run: it is blocked, held or read already, a step before it has failed, or the
+   * run has stopped. Null in the ordinary case, in which the step goes on to its read, its write or its facts.
+   */
   #endWithoutWork(run: StepRun): StepEnd | null {
     if (run.change === 'blocked') return run.record === null ? ended('blocked') : null;
     const dependencies = dependenciesOf(this.#execution, run).filter((other) => needsSuccessOf(run, other));
@@ -188,6 +193,7 @@ class Walker {
     return execution.slots.run(lanes, (idle) => work({ ...execution, hooks: { ...execution.hooks, idle } }));
   }
 
+  /** Keeps track of running `work`. When it ends, frees the dependants of its steps and wakes the main loop. */
   #start(runs: readonly StepRun[], work: Promise<void>, unlock?: () => void): void {
     const settled = work.then(
       () => this.#release(runs),
@@ -201,6 +207,7 @@ class Walker {
     this.#active.add(freed);
   }
 
+  /** Frees the dependants of these steps. A step whose resource is not ready yet first waits for that. */
   #release(runs: readonly StepRun[]): void {
     const execution = this.#execution;
     // A step that only waits for its resource holds neither a slot nor the lock of its batch.
@@ -240,7 +247,10 @@ class Walker {
   }
 }
 
-/** An authoritative step's removal inherits what that step's own grants need. It only runs after those. */
+/**
+ * Whether a failure of the dependency blocks the step. Ordinarily it does. An authoritative step's removal also
+ * inherits the dependencies of that step's own grants, and only runs after those.
+ */
 function needsSuccessOf({ item }: StepRun, dependency: StepRun): boolean {
   return !isByAuthority(item) || item.step.dependsOn.includes(dependency.address);
 }

@@ -92,6 +92,7 @@ export class WriteQueue {
     return this.#running.get(lock)?.some(collides) ?? false;
   }
 
+  /** Queues a new write, without steps so far, in the line for its lanes. */
   #open(key: string, first: StepRun, parts: QueuedWrite['parts']): QueuedWrite {
     const lanes = lanesOf(this.#execution, first);
     const name = JSON.stringify(lanes.map((lane) => lane.name));
@@ -116,6 +117,7 @@ function lanesOf(execution: Execution, run: StepRun): readonly Lane[] {
   return own ?? [{ name: provider.identity.providerId, width: () => DEFAULT_WIDTH }];
 }
 
+/** The parts of a shared resource that the step's write locks. Null if it locks all of it, or shares nothing. */
 function lockedParts(execution: Execution, run: StepRun): QueuedWrite['parts'] {
   if (run.item.declaration.batchKey === null) return null;
   const step = { ...run.target, desired: knownValues(execution, run) };

@@ -72,6 +72,7 @@ export async function endListUpdates(execution: Execution): Promise<void> {
     if (run.awaitsLastPart) await (await import('./split-access-update.ts')).writeLastPart(execution, run, writeNow);
 }
 
+/** Refreshes a batch and sends it. Ordinary writes go together; a new key and a replacement each go alone. */
 async function writeNow(execution: Execution, batch: readonly StepRun[]): Promise<void> {
   const runs = await stillToWrite(execution, batch);
   const makesKey = (run: StepRun) => run.issuesKey || keepsOldKeys(run);
@@ -136,6 +137,7 @@ const OLD_ONE_GONE = diagnostic('PARTLY_DONE', 'The old resource is deleted, and
   hint: 'Run the same apply again, or correct the step and plan again.',
 });
 
+/** Logs the steps' intents, has the provider send their writes, logs the outcomes and facts, and ends the steps. */
 async function send(execution: Execution, runs: readonly StepRun[]): Promise<void> {
   const { ports, journal } = execution;
   const [first] = runs;
@@ -233,7 +235,10 @@ async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Pr
   return remaining();
 }
 
-/** A revocation goes even if a failure has stopped its stack, unless the rollback may take its successor away. */
+/**
+ * Whether the step revokes access even after a failure has stopped its stack. It does unless it has a successor, which
+ * the rollback may take away.
+ */
 function isUnstoppableRevocation({ prepared }: Execution, run: StepRun): boolean {
   const { replacedBy, successors = [] } = run.item.declaration;
   return isPromptRevocation(run) && isConverging(prepared) && replacedBy === undefined && successors.length === 0;
@@ -258,7 +263,7 @@ interface Intended extends LoggedIntent {
   readonly run: StepRun;
 }
 
-/** Only the paths: a value that somebody set by hand may be a secret. */
+/** The paths of the fields whose drift an update overwrites. No values: one that was set by hand may be a secret. */
 function driftedPaths(dangers: readonly Danger[] = []): readonly string[] {
   return dangers.flatMap((danger) => (danger.kind === 'outside-change' ? (danger.path ?? []) : []));
 }
@@ -300,6 +305,7 @@ function takenAlong({ item: { catalogue, spec, declaration }, urn, owned, live }
   return [...new Set(names)].filter((name) => name !== urn);
 }
 
+/** The intent of an earlier run whose operation is still running, and which this step waits for. Else null. */
 function resumed({ settlement }: StepRun): OpenIntent | null {
   return settlement?.verdict === 'pending' ? settlement.open : null;
 }
@@ -351,6 +357,7 @@ function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[]
 
 const SUCCESS = { done: { ensure: 'changed', delete: 'deleted' }, noop: { ensure: 'noop', delete: 'absent' } } as const;
 
+/** The end of a step whose write was sent, but whose outcome the log did not take. */
 function unrecorded(failure: Diagnostic): StepEnd {
   const detail = sentence`${failure.detail} The outcome is not recorded; the next run reads the resource to find out.`;
   return ended('uncertain', { ...failure, detail });
