@@ -62,6 +62,7 @@ export async function retainedUnlessGone(deletion: Related, read?: ReadOwned): P
   }
 }
 
+/** Decides which candidates stay, as if the `absent` resources and their contents were not in the log. */
 function retainedWithout(deletion: Related, absent: readonly Read[]): Remaining {
   if (absent.length === 0) return { ...decideRetention(deletion), gone: new Set() };
   const { ownership, containment, candidates } = deletion;

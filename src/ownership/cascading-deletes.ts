@@ -34,7 +34,7 @@ export class CascadingDeletes {
     return going;
   });
 
-  /** The holder of an implicit grant: see implicit-grants.ts. */
+  /** For a grant that the cloud made with a resource: that resource's delete. See implicit-grants.ts. */
   holderOf({ owned }: Candidate): string | undefined {
     const holder = this.#result.implicitGrants.get(this.#deletion.ownership.keyOf(owned.urn));
     return holder && this.#going().get(holder)?.name;
@@ -57,7 +57,10 @@ export class CascadingDeletes {
     return alias === name ? this.among([...around, ...this.#deletedContainersOf(owned)], owned, grant) : alias;
   }
 
-  /** `grant` is the resource, if it is the grant of an authoritative step. */
+  /**
+   * The first of the `containers` that is deleted, and takes a resource of this type along. `grant` is the resource, if
+   * it is the grant of an authoritative step.
+   */
   among(containers: readonly Container[], type: Type, grant?: Owned): string | undefined {
     const { way, ownership } = this.#deletion;
     // A lien or a Shared VPC host is in its project's way, so it needs a delete of its own.

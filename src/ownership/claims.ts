@@ -41,11 +41,12 @@ export async function overtakenClaims(
  */
 const SHARED_GRANT = 'The grant stays until no stack manages it.';
 
-/** Each stack in a project declares the APIs and service identities that it needs, so several may claim one. */
+/** Whether it is normal that several stacks claim the resource: a project's APIs and service identities. */
 export function isSharedByDesign(ownership: Ownership, urn: string): boolean {
   return ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isProjectWide'));
 }
 
+/** A warning if several stacks claim the URN. It is only a note for a resource that is shared by design. */
 export function contestedWarning(state: LogState, ownership: Ownership, urn: string): readonly Diagnostic[] {
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
@@ -124,7 +125,7 @@ export function leftToOthersNote(why: Hint): Diagnostic {
   return diagnostic('OTHER_STACK', sentence`It is not deleted: it is ${why}.`, { severity: 'note' });
 }
 
-/** The stacks of a project are meant to share some resources, such as its enabled APIs, so that is no warning. */
+/** The note for a resource that the stacks of a project are meant to share, such as an enabled API. */
 export function sharingNote(claimants: Hint, urn: string | null): Diagnostic {
   return diagnostic('OTHER_STACK', sentence`${claimants} It stays until no stack manages it.`, {
     urn,

@@ -13,7 +13,10 @@ export interface Claim {
   readonly live?: Json | undefined;
 }
 
-/** Each claim that the stack has taken over, with its provider's judge. Without such a claim, no code is loaded. */
+/**
+ * Pairs each claim that the stack has taken over with its provider's test for who manages the resource. Without such a
+ * claim, that code is not loaded.
+ */
 async function withJudges({ catalogues, model }: Ownership, claims: readonly Claim[]) {
   const takenOver = claims.filter(({ owned }) => wasTakenOver(owned));
   const groups = [...groupBy(takenOver, ({ owned }) => owned.provider)].map(async ([provider, own]) => {

@@ -7,7 +7,7 @@ import type { CloudProvider } from '../providers/lifecycle-provider.ts';
 const OPAQUE = /^(?:\w+\/\d+|[a-z][a-z0-9]{19})$/;
 const NAME_KEYS = ['project_id', 'display_name', 'shortName', 'name'];
 
-/** By id. A live name wins over a recorded one. */
+/** A readable name for each opaque cloud id, by id. A live name wins over a recorded one. */
 export function placeNames(
   resources: Iterable<Pick<Owned, 'resourceId' | 'lastDesired'>>,
   providers: Iterable<CloudProvider | null> = [],

@@ -42,6 +42,10 @@ interface Pair extends Pick<AliasQuestion, 'open'> {
   readonly id: Name;
 }
 
+/**
+ * Reads the projects whose id and number the log does not link, as far as the `questions` need it. Returns the
+ * ownership with what it learned, and the pairs of URNs that a failed read has left in doubt.
+ */
 export async function resolveAliases(ownership: Ownership, questions: readonly AliasQuestion[]): Promise<Aliases> {
   const pairs = hasNumberedUrn(ownership, questions) ? unlinkedPairs(ownership, questions) : [];
   if (pairs.length === 0) return { ownership, unresolved: [] };
@@ -111,6 +115,7 @@ function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]
   return [...pairs.values()];
 }
 
+/** Returns a test for a URN whose project the log knows only by its number, or only by its id. */
 function lacksOtherName(ownership: Ownership): (name: Name) => boolean {
   const isOneResource = (urns: readonly string[]) => new Set(urns.map((urn) => ownership.canonicalUrn(urn))).size === 1;
   const numbered = new Set([...urnsByResourceId(ownership.model).values()].filter(isOneResource).flat());

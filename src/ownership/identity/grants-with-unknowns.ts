@@ -37,7 +37,7 @@ function isIdentity(member: Value | undefined, isResource: IsResource): boolean 
   return isUnknown(member) && member.refs.every(({ address }) => isResource(address));
 }
 
-/** A resource's identity is never a person. */
+/** Whether the member may be a resource's identity, such as a service account or a group. A person never is. */
 function mayBeIdentity(member: string): boolean {
   return /^(serviceAccount|group|principal(Set)?):/.test(member);
 }
@@ -52,6 +52,7 @@ export interface LateEntry extends LateGrant {
   readonly access: LateAccess;
 }
 
+/** The entries of a step's access list that have parts which are unknown until apply. */
 export function lateEntriesOf(item: LinkedStep, desired: ValueObject, isResource: IsResource): readonly LateEntry[] {
   const late = item.catalogue.traitsOf(item.spec.resourceType).accessList?.lateAccessIn(desired) ?? [];
   return late.map((access) => {
@@ -60,6 +61,7 @@ export function lateEntriesOf(item: LinkedStep, desired: ValueObject, isResource
   });
 }
 
+/** Whether an access list's entry with unknown parts may turn out to be this grant. */
 export function mayList({ access, isOfIdentity }: LateEntry, { desired }: Pick<Described, 'desired'>): boolean {
   const member = textAt(desired, 'member');
   const type = leadingType(member);
@@ -71,7 +73,10 @@ export function mayList({ access, isOfIdentity }: LateEntry, { desired }: Pick<D
   );
 }
 
-/** Only the literal end of an unknown part is compared, because a list and a policy use different prefixes. */
+/**
+ * Whether a part of an entry is `text`, or may turn out so. Of an unknown part only the literal end is compared,
+ * because a list and a policy use different prefixes.
+ */
 function fits(part: string | Unknown, text: string): boolean {
   if (!isUnknown(part)) return part === text;
   const end = part.parts?.at(-1);
@@ -135,7 +140,7 @@ function isUrnOf(grant: Named, urn: string): boolean {
   return urn === grant.urn || grant.aliases.includes(urn);
 }
 
-/** The provider may spell the step's resource otherwise, as it does a `gs://` URL. */
+/** Whether the step's resource may be the grant's, even if the provider spells it otherwise, as a `gs://` URL. */
 function mayBeOn({ catalogue, spec, desired: { resource } }: LateGrant, grant: Described): boolean {
   const { accessIn } = catalogue.traitsOf(spec.resourceType);
   const accessOn = (name: string) => accessIn?.({ ...grant.desired, resource: name })[0];

@@ -130,6 +130,7 @@ export function withLoggedKeys<T extends KeyStep>(
   return all;
 }
 
+/** The key steps without a logical id, each with the logged keys that may be its own, and the evidence to choose by. */
 function seekersAmong<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownership: Ownership): readonly Seeker<T>[] {
   const resources = new StepResources(ownership, steps);
   return [...steps.values()].filter(lacksLogicalId).map((item) => {

@@ -178,7 +178,9 @@ export class Ownership {
     return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
   }
 
-  /** The entries whose URN names the project as `urn` does, and has another form of the resource's own name. */
+  /**
+   * The resource's other entries whose URN names the project as `urn` does, but spells the resource's name otherwise.
+   */
   underOtherForms(urn: string): readonly Owned[] {
     const projectOf = (one: string) => this.catalogueOf(one)?.aliases?.namedWithin(one)?.declaration.address;
     return this.ownedAs(urn)
@@ -223,7 +225,7 @@ export class Ownership {
     return this.withBareId(id).filter((outer) => this.mayContain(outer, inner));
   }
 
-  /** Only for a reference whose kind is unknown. The entries may be those of several resources that share the id. */
+  /** The entries with this cloud id, of any kind. Several resources may share an id, so prefer `withId`. */
   withBareId(id: string | null | undefined): readonly Owned[] {
     return id == null ? [] : this.#byId.get(id);
   }
@@ -240,6 +242,7 @@ export class Ownership {
     return this.catalogues.get(inner.provider)?.sharedIds.mayContain(outer.resourceType, inner) ?? true;
   }
 
+  /** The owned resource at this parent and name: see `placeOf`. Null if there is none. */
   atPlace(place: string | null): Owned | null {
     if (place === null) return null;
     this.#byPlace ??= new Index(this.model.owned.values(), (item) => [this.placeOfOwned(item)]);
@@ -282,8 +285,9 @@ export class Ownership {
   }
 
   /**
-   * Whether `container`, one of `markingContainersOf`, lends its mark. A data store does at any depth. Any other
-   * resource does to its direct contents, as a zone to its records, except a project or folder, whose id is never reused.
+   * Whether the UID of `container`, one of `markingContainersOf`, stands in for that of its contents. A data store's
+   * does at any depth. Any other's does for its direct contents, as a zone's for its records, except that of a project
+   * or folder, whose id is never reused.
    */
   lendsMark(container: Pick<Owned, 'provider' | 'resourceType'>, isDirect: boolean): boolean {
     return this.hasTrait(container, 'holdsData') || (isDirect && this.hasTrait(container, 'endsWithContainer'));
@@ -469,6 +473,7 @@ export function hasOtherId(owned: Owned | undefined, seen: Observation | null): 
   return known !== null && seen?.kind === 'present' && seen.byName === true && seen.id !== null && seen.id !== known;
 }
 
+/** Whether the live resource has another UID or creation time than the log. */
 export function hasOtherMark(owned: Owned | undefined, seen: Observation | null): boolean {
   return seen?.kind === 'present' && isOtherMark(owned?.creationMark, seen.creationMark);
 }
@@ -478,7 +483,7 @@ export function isNameTaken(seen: Observation): boolean {
   return seen.kind === 'unreadable' && seen.takenBy !== undefined;
 }
 
-/** Undefined unless the resource is nothing but one member's access: a grant, a membership or an IAM database login. */
+/** The access that a grant, a membership or an IAM database login gives its one member. Else undefined. */
 export function soleAccessOf({ catalogues }: Ownership, resource: Placed): Access | undefined {
   const { accessIn, accessList } = catalogues.get(resource.provider)?.traitsOf(resource.resourceType) ?? {};
   return accessList === undefined ? accessIn?.(objectOf(resource.lastDesired))[0] : undefined;

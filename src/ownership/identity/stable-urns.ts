@@ -57,6 +57,7 @@ interface Identified<T extends LinkedStep = LinkedStep> {
   readonly unique: string;
 }
 
+/** Returns all the `steps`. Each of `items` whose resource needs another URN than its fields give gets that URN. */
 function withUrnsFor<T extends LinkedStep>(items: readonly T[], steps: ReadonlyMap<string, T>, log: Logged) {
   const resources = new StepResources(log.ownership, steps);
   const all = items.flatMap((item): Identified<T> | [] => {
@@ -101,6 +102,10 @@ class UrnChooser {
     return this.#ownership.catalogues.get(one.provider)?.traitsOf(type).uniqueUrn?.(objectOf(fields)) ?? null;
   }
 
+  /**
+   * Ordinarily the URN that the step's fields give. If the log has the resource under an earlier URN, that one. If the
+   * usual URN belongs to another resource, the step's unique one.
+   */
   urnFor(step: Identified): string | null {
     const { item, urn, unique } = step;
     const entry = urn === null ? null : this.#ownership.entryOf(urn);
@@ -116,7 +121,7 @@ class UrnChooser {
     return isOwn ? urn : unique;
   }
 
-  /** A resumed destroy must find the resource that it has deleted. Only an edited one is under another URN. */
+  /** The earlier URN of the step's resource, if that was edited and then deleted. A resumed destroy must find it. */
   #deletedUrn({ item: { catalogue, declaration }, unique }: Identified): string | undefined {
     const wasEdited = ({ urn, desired }: ProviderFact) =>
       catalogue.urnOf({ ...declaration, urn: null }, objectOf(desired)) !== urn;
@@ -126,7 +131,10 @@ class UrnChooser {
       ?.findLast((fact) => wasEdited(fact) && isFree(fact))?.urn;
   }
 
-  /** Two groups may share a display name. And two steps for one group must get one URN, to be refused as duplicates. */
+  /**
+   * Whether the step's usual URN does not identify its resource: two groups share a display name, or two steps give one
+   * group different names. Those two must get one URN, to be refused as duplicates.
+   */
   #isAmbiguous({ urn, unique }: Identified): boolean {
     const sharesUrn = urn !== null && this.#byUrn.get(urn)?.some((other) => other.unique !== unique) === true;
     const isComing = this.#creating.some((fact) => fact.urn === urn);

@@ -127,12 +127,12 @@ export class StepMatcher {
     return [...this.naming(claim.urn), ...this.fitting(claim)];
   }
 
-  /** The part of `declaring` that needs no comparison of values, and so no claim. */
+  /** The steps that name this URN: the part of `declaring` that compares no values. */
   naming(urn: string): readonly Match[] {
     return this.#byKey().get(this.#ownership.keyOf(urn)) ?? [];
   }
 
-  /** The other part: the steps that neither the log nor a read ties to a resource, and whose values fit the claim's. */
+  /** The steps whose values fit the claim's, and that neither the log nor a read ties to a resource. */
   fitting(claim: Owned): readonly Match[] {
     return (this.#untied().get(claim.resourceType) ?? []).flatMap((item) => {
       const basis = this.#compare(item, claim);
@@ -145,7 +145,10 @@ export class StepMatcher {
     return this.#placed().flatMap((item) => this.#countedNames(item).map(({ urn }) => urn));
   }
 
-  /** A delete step leaves the resource to its own stack's run, and deletes only what has its labels. */
+  /**
+   * Whether the match counts where the step is: see `COUNTS_IN`. A delete step counts only in its own stack, and like a
+   * planned step, because it deletes only what has its labels.
+   */
   #counts(item: LinkedStep, basis: Basis): boolean {
     const place = this.#placeOf(item);
     if (item.spec.kind === 'delete') return place !== 'other stack' && COUNTS_IN[basis].includes('planned');
@@ -181,7 +184,7 @@ export class StepMatcher {
     return this.#namesOf(item).filter(({ basis }) => this.#counts(item, basis));
   }
 
-  /** The strongest basis comes first. */
+  /** The URNs that the step leads to, each with its basis, the strongest first. */
   readonly #namesOf = once((item: LinkedStep): readonly Named[] => {
     const { resources } = this;
     const live = this.#resolved.get(item.step.address);
@@ -237,7 +240,7 @@ export class StepMatcher {
     return fits ? 'possible' : 'unlikely';
   }
 
-  /** In a cloud with ownership labels, each step has a URN of its own. So the resource's identity is compared. */
+  /** Matches by name or key, in a cloud with ownership labels, where each step has a URN of its own. Else null. */
   #byLabelledIdentity(item: LinkedStep, claim: Owned): Basis | null {
     const { labels, deletion } = item.catalogue;
     if (labels === null) return null;
@@ -250,6 +253,7 @@ export class StepMatcher {
     return isKnown(values) ? 'key' : 'possible';
   }
 
+  /** How a grant step with unknown values matches a logged grant. Null if it can't mean that one. */
   #asGrant(item: LinkedStep, grant: Described, claim: Owned): Basis | null {
     const ownership = this.#ownership;
     const { desired } = item.declaration;
@@ -354,7 +358,7 @@ function uniqueNameOf({ catalogue, spec, declaration: { urn } }: LinkedStep, val
   return catalogue.deletion.uniqueName({ resourceType: spec.resourceType, urn, lastDesired: displayObject(values) });
 }
 
-/** A kind that can be renamed has no fixed identity, so all its fields are compared. */
+/** Whether the field is part of the resource's identity. For a kind that can be renamed, every field counts. */
 function identifies({ declaration }: LinkedStep, field: string): boolean {
   return isRenamable(declaration) || declaration.fields[field] === 'identity';
 }
@@ -365,8 +369,9 @@ function isPath({ declaration: { lookups = [] } }: LinkedStep, value: Value): bo
 }
 
 /**
- * Whether a value rules the claim out. A result may be respelled once it is known, so it rules nothing out. A value that
- * only lacks a lookup, such as `<a folder's path>/sinks/audit`, does. A folder's parent may be a path in either.
+ * Whether an identifying value of the step differs from the claim's. Another step's result never counts, since it may
+ * be respelled once it is known. A value that only lacks a lookup, such as `<a folder's path>/sinks/audit`, is compared
+ * by its known ends. A folder's parent is skipped, as it may be a path on either side.
  */
 function hasOtherIdentity(item: LinkedStep, claim: Owned): boolean {
   const { desired, fields, lookups = [] } = item.declaration;
@@ -380,7 +385,10 @@ function hasOtherIdentity(item: LinkedStep, claim: Owned): boolean {
   );
 }
 
-/** `projects/<unknown>/topics/jobs` fits `projects/acme/topics/jobs`, and no topic of another name. */
+/**
+ * Whether the literal start and end of an unknown value fit `known`: `projects/<unknown>/topics/jobs` fits
+ * `projects/acme/topics/jobs`, and no topic of another name.
+ */
 function fitsKnownEnds(value: Value, known: Json | undefined): boolean {
   if (!isUnknown(value) || value.parts === null || typeof known !== 'string') return true;
   const { parts } = value;

@@ -139,8 +139,9 @@ export class StepResources {
   }
 
   /**
-   * Finds a folder below a path where no parent's id leads to it. Another tool's fact has the path in place of that id.
-   * And if the path was not looked up, as in a playbook that is only loaded, it is the folder that the step recorded.
+   * Finds the owned folder of a step whose parent is a path of display names, if no parent's id leads to it. That
+   * happens if another tool's fact has the path in place of the id, or if the path was not looked up, as in a playbook
+   * that is only loaded. It is then the folder that the step recorded.
    */
   #belowPath(item: LinkedStep): Owned | null {
     const { aliasSuffix, lookups, desired, fields } = item.declaration;
@@ -239,6 +240,7 @@ export function lastRecordOf(item: LinkedStep, ownership: Ownership): Owned | un
   return ofAddress?.findLast((one) => isRecordOf(item, one, one.resourceType));
 }
 
+/** Whether this step wrote the entry or fact: it has the step's address, playbook, stack and type. */
 export function isRecordOf(item: LinkedStep, { stack, playbook, step }: Owned | ProviderFact, type: string): boolean {
   const isOfStep = step === localAddress(item.step) && (playbook ?? '') === (item.playbook ?? playbook ?? '');
   return isOfStep && stack === stackName(item.stack) && type === item.spec.resourceType;

@@ -55,7 +55,7 @@ export function stepsNamed(steps: readonly StepUrn[], word: string): readonly St
   return steps.filter((step) => innerAddresses(step.address).some((inner) => isMeant(step, inner)));
 }
 
-/** A name that several stacks have means the step of infra.yaml's default stack, if that is one of them. */
+/** Narrows the entries that a name fits to those of infra.yaml's default stack, `usual`, if it has any. */
 export function preferringStack<Entry extends Pick<Owned, 'stack'>>(
   named: readonly Entry[],
   usual: string | null,

@@ -15,7 +15,10 @@ import type { Ownership } from '../identity/resource-index.ts';
 import type { Candidate, Deletion } from './deletion-candidates.ts';
 import { type Protection, takesWord, type Word } from './protection.ts';
 
-/** Consent also frees a candidate from its containers' default protection, even if it has no protection itself. */
+/**
+ * Whether the playbook ends the candidate's default protection, by `unprotect` or `protect: false`. That also frees it
+ * from its containers' default protection, even if it has none itself.
+ */
 export function hasConsent({ way, ownership }: Deletion, candidate: Candidate, protection: Protection): boolean {
   return wordsFor(ownership, candidate).some((word) => takesWord(protection, way, word));
 }

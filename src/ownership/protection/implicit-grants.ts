@@ -28,6 +28,10 @@ export function decideRetention(deletion: Related): RetentionResult {
   return decideWith(deletion, possibleImplicitGrants(deletion), holdersOfParts(deletion));
 }
 
+/**
+ * Decides what stays, assuming that the `found` grants and built-in `parts` go with their holders. Where that turns out
+ * wrong, it drops the assumption and decides again.
+ */
 function decideWith(
   deletion: Related,
   found: RetentionResult['implicitGrants'],
@@ -49,6 +53,7 @@ function decideWith(
   );
 }
 
+/** Each found grant or enabled API whose parent the same stack has created and may now delete, with that parent. */
 function possibleImplicitGrants({
   ownership,
   containment,

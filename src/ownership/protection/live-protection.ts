@@ -51,7 +51,7 @@ export async function readLiveGuards(
   return live;
 }
 
-/** A provider's `resource` may be only a summary, which lacks the field of the deletion protection. */
+/** All fields of a read. A provider's `resource` alone may be a summary that lacks the deletion protection. */
 export function liveFields({ actual, resource }: PresentObservation): Json {
   return { ...actual, ...objectOf(resource) };
 }

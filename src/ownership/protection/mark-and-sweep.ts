@@ -54,7 +54,7 @@ export class Sweep {
     }
   }
 
-  /** A resource that stays only for its user is of no use to that user without its public grants. */
+  /** The public grants of the resources that stay only for `user`. Without them it could not reach those resources. */
   #waysInto(held: readonly Use[], user: User): readonly ResourceKey[] {
     const { ownership, graph } = this.#deletion;
     if (ownership.hasTrait(user, 'isGrant')) return [];
@@ -85,6 +85,10 @@ export class Sweep {
     return withRestOfLog(ownership, graph, keepers, isGoing, settling);
   });
 
+  /**
+   * Whether this use keeps the candidate. Ordinarily it does. A grant, or a part that is only guessed to be used, stays
+   * only along with its account or container.
+   */
   #holds({ standing, resource }: Keeper, { key, sort }: Use, guarded: () => ReadonlySet<string>): boolean {
     const { way } = this.#deletion;
     const candidate = this.#candidates.get(key);
@@ -98,12 +102,12 @@ export class Sweep {
     return isIndirect && sort !== 'result' ? this.#belongsToKept(candidate) : true;
   }
 
-  /** Such a user may rely on the candidate. Only an older one is known to have worked without it. */
+  /** Whether the user was applied after the candidate, and so may rely on it. An older one has worked without it. */
   #isAppliedAfter(user: User, { owned }: Candidate): boolean {
     return Number(this.#deletion.ownership.entryOf(user.urn)?.lastExecutionId ?? 0) > Number(owned.lastExecutionId);
   }
 
-  /** Whether a resource that the run knows only from the log must do with a warning. */
+  /** Whether a user that the run knows only from the log gets just a warning, and does not keep the candidate. */
   #isWaived(user: User, sort: UseSort, { step }: Candidate, guarded: () => ReadonlySet<string>): boolean {
     const { way, ownership } = this.#deletion;
     if (ownership.hasTrait(user, 'isGrant')) return true;
@@ -115,8 +119,8 @@ export class Sweep {
   }
 
   /**
-   * An account that is kept keeps its grants, and a secret its versions. A team can still take a role from an account
-   * that stays declared.
+   * Whether the candidate's member or parent is kept or excluded: a kept account keeps its grants, and a kept secret
+   * its versions. One that simply stays declared does not count, so a team can still take a role from it.
    */
   #belongsToKept({ owned }: Candidate): boolean {
     const { ownership, graph, containment } = this.#deletion;

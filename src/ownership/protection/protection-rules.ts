@@ -44,7 +44,7 @@ export class ProtectionRules {
     return { ...reason, obstacle: { sort: 'guard', guard, isManaged, needsRelease } };
   }
 
-  /** `containers` lists the candidate's containers at every depth, nearest first. */
+  /** Keeps a candidate inside a protected container. `containers` lists those at every depth, nearest first. */
   ofContainers(inner: Candidate, containers: () => readonly ResourceKey[]): Reason | undefined {
     if (waives(this.#deletion.way, 'containerProtection') || this.isLifted(inner)) return undefined;
     const key = containers().find((one) => this.#shields(one, inner.owned) && !this.#entryFrees(inner, one));
@@ -59,7 +59,7 @@ export class ProtectionRules {
     };
   }
 
-  /** `attached` are the resources outside a candidate that its delete takes along, such as a machine's disks. */
+  /** Keeps a candidate whose delete would take a protected resource along, such as a machine's `attached` disk. */
   ofAttached(attached: readonly Owned[]): Reason | undefined {
     const data = attached.find((one) => this.keeps(one));
     if (data === undefined) return undefined;
@@ -69,7 +69,7 @@ export class ProtectionRules {
     return { kind: 'needed', why: phrase('takes_protected_along', data.urn), obstacle };
   }
 
-  /** `contents` are the resources inside `owned` that its delete takes along. Of the defaults, only a key's counts. */
+  /** Keeps a container whose delete would take along `contents` that are protected explicitly, or a protected key. */
   ofContents(owned: Owned, contents: readonly Owned[]): Reason | undefined {
     const takesKeys = this.#deletion.ownership.hasTrait(owned, 'takesContents');
     const inner =
@@ -80,7 +80,11 @@ export class ProtectionRules {
     return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), obstacle };
   }
 
-  /** Keeps a candidate for a lock, where a waiver or an inherited `protect: false` has let it pass the other rules. */
+  /**
+   * Keeps the contents of a *lock*: a container with the cloud's own protection, or a protected key. It also keeps such
+   * a key if it is merely named. This holds even where a waiver or an inherited `protect: false` has let the candidate
+   * pass the other rules.
+   */
   ofLocks(candidate: Candidate): Reason | undefined {
     const { ownership } = this.#deletion;
     const { owned, step } = candidate;
@@ -109,7 +113,10 @@ export class ProtectionRules {
     return this.#namesItsResource || this.hasConsent(owned) ? isExplicit(protection) : isProtected(protection);
   }
 
-  /** Only a candidate can have consent, so a resource that stays keeps its protection, and all that it uses. */
+  /**
+   * Whether the playbook ends the resource's default protection: see consent.ts. Always false for a resource that is no
+   * candidate, so one that stays keeps its protection, and all that it uses.
+   */
   hasConsent(owned: Owned): boolean {
     const candidate = this.#asCandidate(owned);
     return candidate !== undefined && hasConsent(this.#deletion, candidate, this.#protectionOf(owned, candidate.step));
@@ -138,12 +145,14 @@ export class ProtectionRules {
     );
   }
 
+  /** Whether an entry of `unprotect` frees this database or table from the cloud's protection of its parent. */
   #entryFrees({ owned, guardedParent }: Candidate, container: ResourceKey): boolean {
     const { way, ownership } = this.#deletion;
     if (guardedParent === undefined || ownership.keyOf(guardedParent.urn) !== container) return false;
     return isEndedBy('guarded parent', way, 'unprotect') && this.hasConsent(owned);
   }
 
+  /** Whether a locked container keeps the candidate. Ordinarily it does, unless that is a grant. */
   #lockCovers(outer: Owned, { owned, step }: Candidate): boolean {
     const { way, ownership } = this.#deletion;
     // The provider blocks such a step, unless the same plan turns the protection off.
@@ -154,7 +163,7 @@ export class ProtectionRules {
     return isDestroyedTogether && this.#protectionOf(outer).guard !== null;
   }
 
-  /** A version has its key's protection. Only if no stack owns the key does the version's own default stand in. */
+  /** Whether this is a protected key. A key's version counts only if no stack owns its key, which otherwise decides. */
   #isProtectedKey(owned: Owned, around: readonly Owned[]): boolean {
     const { ownership } = this.#deletion;
     const isFirm = (one: Owned) => ownership.hasTrait(one, 'hasFirmProtection');
@@ -170,6 +179,7 @@ export class ProtectionRules {
     return this.#deletion.ownership.entriesFor(resourceType, urn, resourceId, null);
   }
 
+  /** Whether the container's protection extends to `inner`. */
   #shields(container: ResourceKey, inner: Owned): boolean {
     const candidate = this.#candidates.get(container);
     const hasOnlyDefault = () =>

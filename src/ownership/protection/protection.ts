@@ -101,7 +101,7 @@ function familyOf(ownership: Ownership, resource: Resource): Protection['family'
   return ownership.hasTrait(resource, 'ignoresConsent') ? 'hierarchy' : 'data';
 }
 
-/** Whether the resource stays if no word is said. */
+/** Whether the resource is protected, before any `unprotect` or other word of this plan is counted. */
 export function isProtected({ guard, applied, written, hasDefault }: Protection): boolean {
   return guard !== null || written === true || (applied ?? hasDefault);
 }
@@ -114,7 +114,10 @@ export function levelOf(protection: Protection): Level | null {
   return isProtected(protection) ? protection.family : null;
 }
 
-/** Whether the word counts for the resource in that way of deleting. Another rule, such as a use, may still keep it. */
+/**
+ * Whether the word, such as `unprotect`, ends the resource's protection in that way of deleting. Another rule, such as
+ * a use, may still keep it.
+ */
 export function takesWord(protection: Protection, way: Way, word: Word): boolean {
   return isEndedBy(levelOf(protection) ?? protection.family, way, word);
 }

@@ -236,7 +236,7 @@ class DeletionRules {
       }
   }
 
-  /** The cloud refuses each of their deletes. A prune holds them, so that the rest of its plan can be applied. */
+  /** In a prune, keeps resources that use each other. The cloud would refuse each delete, and so fail the apply. */
   keepMutualUsers(): void {
     const { way, containment } = this.#deletion;
     if (way !== 'prune') return;
@@ -293,6 +293,7 @@ class DeletionRules {
     }
   }
 
+  /** For a kept resource whose parent the log does not know, keeps each resource that may be that parent. */
   keepPossibleParents(): void {
     for (const [key, { owned, name }] of this.#candidates) {
       const reason = this.retention.reasons.get(key);
@@ -424,6 +425,7 @@ class DeletionRules {
     }
   }
 
+  /** Keeps the resource for the reason, unless it is access that must stay revocable. */
   #keepUnlessRevocable(key: ResourceKey, reason: Reason | undefined): void {
     if (reason === undefined || this.#isRevocable(key)) return;
     this.retention.keepFor(key, reason);
@@ -439,7 +441,10 @@ class DeletionRules {
     return (isProtected || mentions(reason.why, 'user_pinned')) && this.#isRevocable(key);
   }
 
-  /** Consent frees a table from a dataset that nobody may delete, but not from one that is in use. */
+  /**
+   * Whether consent frees contents from their kept data store. It frees a table from a dataset that is only protected
+   * or found, but not from one that is in use.
+   */
   #leavesByConsent(key: ResourceKey, store: ResourceKey): boolean {
     const reason = this.retention.reasons.get(store);
     const isIdle = ({ kind }: Reason) => kind === 'protected' || kind === 'found';
@@ -482,6 +487,7 @@ class DeletionRules {
     return blocks.flatMap((key) => [key, ...this.#deletion.containment.ancestorsOf(key)]);
   }
 
+  /** Whether a resource without a step is deleted with its container, so that it keeps nothing. */
   #goesAlong(leftover: Leftover): boolean {
     const { ownership, containment, staying } = this.#deletion;
     const { resource } = leftover;

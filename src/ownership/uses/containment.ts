@@ -83,6 +83,7 @@ export class Containment {
     return [...closureOf(keys, { get: (key) => this.parentsOf(key as ResourceKey) })] as ResourceKey[];
   }
 
+  /** The resource's containers, without those that the run's update of it stops naming. */
   #containersAfterUpdate(placed: Placed): readonly string[] {
     const [before, update] = [this.#ownership.containersOf(placed), this.#updates.get(placed)];
     if (update === undefined) return before;

@@ -77,7 +77,7 @@ export function withoutProse(value: Json): Json {
   });
 }
 
-/** A title may be what identifies its resource, so the key stays. */
+/** An empty stand-in for a description or labels. The key stays, because a title may identify its resource. */
 function blank(prose: Json): Json {
   return typeof prose === 'string' ? '-' : {};
 }

@@ -169,7 +169,7 @@ export class UseGraph {
     }
   }
 
-  /** A text with a family's name mentions the newest of its members. */
+  /** Makes a family's name, such as an image family's, count as a mention of its newest member. */
   addFamily(name: string, members: readonly { readonly key: ResourceKey; readonly madeAt: string }[]): void {
     const times = members.map(({ madeAt }) => madeAt).sort();
     for (const { key, madeAt } of members) if (madeAt === times.at(-1)) this.#names().add(name, key);
@@ -232,7 +232,7 @@ export class UseGraph {
     return rows.flatMap(({ resources }) => Object.values(resources).flat()).map((urn) => this.#ownership.keyOf(urn));
   }
 
-  /** The secret version that stores an account's key must not keep that key from being revoked. */
+  /** Whether the user is a secret version, and `used` an account's key. A stored key must stay revocable. */
   #isCopyOfKey({ urn }: User, used: ResourceKey): boolean {
     const ownership = this.#ownership;
     if (!ownership.resources.get(used)?.some((one) => ownership.hasTrait(one, 'isKey'))) return false;
@@ -320,8 +320,8 @@ export class UseGraph {
   }
 
   /**
-   * A live resource also lists its own users and contents, as a cluster lists its node pools with their accounts. Those
-   * answer for themselves.
+   * The resources that the user's live values name. A live resource also lists its own users, members and contents, as
+   * a cluster lists its node pools with their accounts. Those are left out, because they answer for themselves.
    */
   #namedLive(user: User): readonly ResourceKey[] {
     if (user.live === undefined) return [];
@@ -339,7 +339,10 @@ export class UseGraph {
     );
   }
 
-  /** Networks hand out the same addresses, and two machines that have one don't use each other. */
+  /**
+   * The candidates whose address the user's values name. An address that the user has itself does not count: networks
+   * hand out the same addresses, and two machines that have one don't use each other.
+   */
   #addressed(user: User): readonly ResourceKey[] {
     const { index, holders } = this.#addresses();
     if (holders.size === 0) return [];
@@ -355,6 +358,7 @@ export class UseGraph {
     return this.#ownership.catalogues.get(provider)?.uses.addressesOf(resourceType, objectOf(fields)) ?? [];
   }
 
+  /** The candidates inside a resource that the user uses, such as an instance's databases, that it probably needs. */
   #likelyParts(user: User): readonly ResourceKey[] {
     // `parts` follows an address only from a resource that was read. Its own address is no use.
     const asRead = { ...user, lastDesired: withoutProse(omit(objectOf(user.lastDesired), ['address'])), live: {} };
@@ -377,7 +381,10 @@ export class UseGraph {
     return contents.map(({ urn }) => ownership.keyOf(urn));
   });
 
-  /** That a resource needs a part is a guess, which is wrong for the part's parent, their peers, and its own users. */
+  /**
+   * Whether the user may need a part of a resource that it uses. Ordinarily yes, but not if it is the part's parent, a
+   * peer of either, or is itself used by the part.
+   */
   #mayNeed(user: User, part: Owned): boolean {
     const ownership = this.#ownership;
     const [parent = ''] = ownership.containersOf(part);
@@ -487,7 +494,10 @@ export class UseGraph {
   });
 }
 
-/** A secret hides its whole string, such as a database's URL with the password in it. */
+/**
+ * The user with each secret string replaced by its outline, so that the names around the secret are still found. A
+ * database's URL, for one, is hidden whole for the password in it.
+ */
 function withOutlines(user: User): User {
   const { secretInputs: secrets, lastDesired } = user;
   if (secrets === undefined) return user;
@@ -507,6 +517,7 @@ export function userName({ urn, stack }: User, address = urn): Hint {
   return mention(urn, address === urn ? { note: `stack ${stack}` } : { step: address });
 }
 
+/** The grants to everybody among the resource's last applied values. */
 export function publicGrantsIn(
   catalogues: Ownership['catalogues'],
   { provider, resourceType, lastDesired }: Owned,
