@@ -22,7 +22,7 @@ function changeOf({ change }: StepRun): AccessWrite['change'] {
   return change === 'create' ? 'create' : 'update';
 }
 
-/** A removal that is read and decided, but not sent. The review says what releasing it would do. */
+/** Whether the step would revoke a grant, but is held. The review then says what releasing it would do. */
 function isHeldRemoval({ item, change, held, live }: StepRun): boolean {
   return item.spec.isGrant === true && change === 'delete' && held !== null && live !== null;
 }
@@ -38,7 +38,10 @@ interface AccessReview {
   readonly isReordered: boolean;
 }
 
-/** Adds the warnings and waits to the steps. The caller passes the blocks to `revise`. */
+/**
+ * Asks the providers whether the plan's writes together would lock somebody out. Adds warnings and waits to the steps,
+ * and returns the blocks, which the caller passes to `revise`.
+ */
 export async function reviewAccess(context: PlanContext, graph: StepGraph): Promise<AccessReview> {
   const { runs } = graph;
   const writes = runs.filter((run) => hasPendingWrite(run) && bearsOnAccess(run));
@@ -86,7 +89,10 @@ async function findingsOn(context: PlanContext, judged: readonly StepRun[], all:
   return (await Promise.all(reviews)).flat();
 }
 
-/** A dry run of a delete step is refused as the real run would be. Any other held step only gets a warning. */
+/**
+ * Whether the finding blocks the step. An error does, unless `--allow-self-lockout` covers it or the step is held. A
+ * dry run of a delete step is refused all the same, as the real run would be.
+ */
 function isRefused({ prepared }: PlanContext, { held, item }: StepRun, why: Diagnostic): boolean {
   const isAllowed = why.code === 'SELF_LOCKOUT' && prepared.options.allowSelfLockout;
   const isDryRun = item.step.dryRun === true && !item.isPruned;
@@ -94,8 +100,8 @@ function isRefused({ prepared }: PlanContext, { held, item }: StepRun, why: Diag
 }
 
 /**
- * Makes the step wait for the success of the steps at `addresses`. False if one of those has to wait for it. A delete
- * among them need not: it is that of the grant's own resource, and takes the grant along.
+ * Makes the step wait for the success of the steps at `addresses`. Returns false if one of those has to wait for it. A
+ * delete among them is no such obstacle: it is that of the grant's own resource, and takes the grant along.
  */
 function awaitSteps(run: StepRun, addresses: readonly string[], graph: StepGraph): boolean {
   const deletes = graph.runs.filter(({ address, change }) => change === 'delete' && addresses.includes(address));

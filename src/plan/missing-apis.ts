@@ -19,7 +19,7 @@ export function isUnread({ change, present }: StepRun): boolean {
   return change === 'unknown' || (change === 'blocked' && present === 'unknown');
 }
 
-/** Sends no request for a plan without writes and refused reads. */
+/** Finds all the disabled APIs that the plan needs. Sends no request for a plan without writes and refused reads. */
 export async function checkApis({ plan, steps }: PlanRun): Promise<ApiCheck> {
   const open = [...steps.values()].filter((run) => hasPendingWrite(run) || (isUnread(run) && run.held === null));
   const asking = [...groupBy(open, ({ provider }) => provider)].map(([provider, own]) => {
@@ -53,6 +53,7 @@ function isDisabled({ code }: Diagnostic): boolean {
   return code === 'API_DISABLED';
 }
 
+/** Adds the list of all missing APIs to the step's `API_DISABLED` diagnostics, if there are several. */
 function namingAll(step: PlanStep, { detail, hint, count, steps }: MissingApis): PlanStep {
   if (count === 1 || !steps.has(step.address)) return step;
   const withAll = (one: Diagnostic) => ({ ...one, detail: sentence`${one.detail} ${detail}`, hint });

@@ -149,7 +149,7 @@ class Review {
     return isReadable ? ask() : { failure: null };
   }
 
-  /** The guard has checked the places of the writes. To check another, it would have to read outside of them. */
+  /** Whether the step's guard allows a read in `place`. Only the checked places of the writes count. */
   async #guardAllows(run: StepRun, place: string): Promise<boolean> {
     const { guard } = run.item.step;
     if (guard === null) return true;

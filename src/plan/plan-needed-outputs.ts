@@ -117,7 +117,10 @@ export class PlanAhead {
     await readAhead(ahead, context, items);
   }
 
-  /** A stack may have been loaded anew. And a later stack may bring what a step lacked, such as its API. */
+  /**
+   * Forgets each planned step that was loaded anew or has failed, with its dependants. A later stack may bring what a
+   * failed step lacked, such as its API.
+   */
   #forgetOutdated(steps: Steps): void {
     for (const [address, { step, run }] of this.#planned) {
       const hasFailed = run.change === 'blocked' || run.observation?.kind === 'unreadable';
@@ -149,7 +152,10 @@ export class PlanAhead {
     return { ...playbook, outputs, steps: playbook.steps.filter(({ address }) => wanted.has(address)) };
   }
 
-  /** An early read may change the names of a step that refers to it. */
+  /**
+   * The names by which the step and others find each other. One that uses a read may match any, as that may change
+   * them.
+   */
   #bearingOf(step: Step, steps: Steps): Bearing {
     const isRead = ({ provider, action }: Step) =>
       this.#ports.catalogues.get(provider)?.findAction(action, null)?.kind === 'read';

@@ -150,7 +150,10 @@ function subjectOf(run: StepRun): PolicySubject {
 /** The values with which a range of addresses or a switch lets the public in. */
 const OPEN_VALUES = ['0.0.0.0/0', true];
 
-/** Dangers are found without reading secrets, so this tries open values in the place of each new secret. */
+/**
+ * The path of a new secret whose value could open the resource to the public. Dangers are found without reading
+ * secrets, so this tries open values in the place of each.
+ */
 function openingSecretOf({ item: { catalogue, spec }, kind, desired, live, change }: StepRun): string | undefined {
   const fields = displayObject(desired);
   if (kind !== 'ensure' || !holdsHidden(fields)) return undefined;

@@ -40,7 +40,10 @@ export function planOutputs(planning: Planning, steps: Steps): readonly PlannedO
   return changes.sort((a, b) => compareText(a.stack, b.stack) || compareText(a.name, b.name));
 }
 
-/** A stack that is no longer needed still answers for what it has published, or a later need would find old values. */
+/**
+ * The run's stacks that publish outputs. That includes one that is no longer needed but has published before, or a
+ * later need would find old values.
+ */
 function publishersOf(planning: Planning): readonly Publisher[] {
   const { prepared, stackRows } = planning;
   const { verb, playbook, options } = prepared;
@@ -53,7 +56,7 @@ function publishersOf(planning: Planning): readonly Publisher[] {
   return [...publishers, ...former];
 }
 
-/** It publishes no new output. */
+/** A stack that no stack needs any more. It keeps its published outputs up to date, and publishes no new one. */
 function formerPublisher({ prepared, stackRows, ownership }: Planning, stack: string): Publisher {
   const { playbook, options } = prepared;
   const unneeded = { stack, neededBy: [], isNeededBy: () => false };
@@ -86,7 +89,7 @@ function changesOf(publisher: Publisher, published: OutputsRow | undefined, { op
   ];
 }
 
-/** Null if the output keeps what it has published: its value is the same, or this apply will not find it out. */
+/** The change of one published output. Null if its value is the same, or this apply will not find it out. */
 function changeOf(
   { stack, neededBy }: Publisher,
   published: OutputsRow | undefined,
@@ -119,7 +122,7 @@ function withdrawal({ stack, neededBy }: Publisher, published: OutputsRow | unde
   return { stack, name, change: 'withdraw', ...values, needed_by: neededBy, output: null };
 }
 
-/** A destroy of a part of the stack withdraws only the outputs of that part. */
+/** The outputs that a destroy withdraws: all, or under `--target` or `--exclude` those of the destroyed steps. */
 function withdrawnByDestroy(publisher: Publisher, published: OutputsRow | undefined, prepared: Prepared, steps: Steps) {
   const isPartial = isTargeted(prepared.options);
   const going = publisher.outputs.filter((one) => !isPartial || stepsOfOutput(one).some((step) => steps.has(step)));

@@ -10,7 +10,7 @@ function wasRefused({ diagnostics }: PlanStep): boolean {
   return diagnostics.some(({ code }) => code === 'NOT_VISIBLE' || code === 'PERMISSION_DENIED');
 }
 
-/** Returns `shown` with the warnings. Sends no request unless a read was refused. */
+/** Adds to `shown` a warning for each refused read whose permission the caller lacks. Else it sends no request. */
 export async function withRefusedReads(
   { ports }: Planning,
   { plan, steps }: PlanRun,

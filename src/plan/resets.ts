@@ -41,15 +41,16 @@ export function dangersOfResets(run: PlannedStep, resets: readonly Reset[]): rea
   return dangersBetween(catalogue, resourceType, [now.live, after]).filter(({ kind }) => OPENING.includes(kind));
 }
 
-/** The delete's read has the fields that an ordinary read only presumes. */
+/** The resource's undeclared fields. Where an ordinary read only presumes some, they come from the delete's read. */
 function undeclaredIn({ live, deletion }: PlannedStep, desired: Json): UndeclaredFields | undefined {
   const found = live?.undeclared?.(desired);
   return (found?.presumed && deletion?.live?.undeclared?.(desired)) ?? found;
 }
 
 /**
- * For a resource that `infra` created, the baseline tells the cloud's values from people's. For any other, only the
- * provider's tables do, so a value that they don't know is shown.
+ * The undeclared values that people have set, which a replacement loses. For a resource that `infra` created, the
+ * baseline tells those from the cloud's own. For any other only the provider's tables do, so a value that they don't
+ * know is shown.
  */
 function undeclaredResets(run: PlannedStep): readonly Reset[] {
   const [now, entry] = [undeclaredIn(run, displayObject(run.desired)), newestEntry(run)];
@@ -77,7 +78,7 @@ function undeclaredResets(run: PlannedStep): readonly Reset[] {
   ];
 }
 
-/** The new resource gets what the old one had after its create. Of a machine's SSH keys, the added ones go. */
+/** The reset of a changed field to its value after the create. Of a machine's SSH keys, the added ones go. */
 function undone({ path, actual, before, added_keys }: UnmanagedField): Reset {
   const sides = added_keys ? { actual: added_keys, desired: null } : { actual, desired: before };
   // The log has only a fingerprint of a string.

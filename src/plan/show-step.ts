@@ -161,6 +161,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
   };
 }
 
+/** For a membership: its group, by address if a step or the log tells that. Undefined for any other step. */
 function groupOf({
   item: { catalogue, spec, declaration },
   desired,
@@ -182,7 +183,7 @@ function groupOf({
   return names.find((name) => name != null) ?? String(display(group));
 }
 
-/** The cloud's own deletion protection is a field, and has its own danger. */
+/** Whether the step records a `protect: false` that ends a protection. The cloud's own has a danger of its own. */
 export function liftsProtection(run: PlannedStep): boolean {
   const { item, ownership, live } = run;
   if (item.step.protect !== false || run.kind !== 'ensure' || live === null) return false;

@@ -11,7 +11,7 @@ import { contentsOf } from './deletion/held-deletes.ts';
 import { otherClaims, ownEntry } from './facts/log-entries.ts';
 import type { DecidedStep, StepRun } from './step-run.ts';
 
-/** Grants, enabled APIs and service identities have no name that a stack could vary, so stacks may share them. */
+/** Whether stacks may share the step's resource: a grant, an enabled API or a service identity, whose name is fixed. */
 export function isShareable({ ownership, item }: DecidedStep): boolean {
   return ownership.hasTrait(item.spec, 'isGrant') || ownership.hasTrait(item.spec, 'isProjectWide');
 }
@@ -30,7 +30,7 @@ export function claimsOnContents(context: PlanContext, run: StepRun): readonly O
   return run.change === 'delete' && run.held === null ? stayingClaimsInside(context, run) : [];
 }
 
-/** The same for a delete step that is not decided yet. */
+/** The other stacks' claims on the resources that the step's delete would take along, whatever is decided for it. */
 export function stayingClaimsInside({ prepared, ownership }: PlanContext, run: StepRun): readonly Owned[] {
   const theirs = contentsOf(run)
     .flatMap(claimsOn)

@@ -62,7 +62,7 @@ export function outputsRows(run: JoinedRun, rows: Rows, changes: readonly Public
   });
 }
 
-/** `parts` is empty unless some member has resources of its own. */
+/** The resources that an output's value comes from, and in `parts` those of each member that has its own. */
 function originOfOutput({ steps }: JoinedRun, { name, sources = NO_SOURCES }: Output) {
   const partsAt = (path: readonly string[], own: Sources): readonly OutputPart[] => {
     const runs = own.steps.flatMap((address) => steps.get(address) ?? []);
@@ -125,8 +125,8 @@ function isApplied({ steps }: JoinedRun, own: readonly PreparedStep[], isDone: (
 }
 
 /**
- * Facts of releases up to 0.6.0 have no `results_of`, so only the former row leads from their values to a resource.
- * An output keeps its former value while such a fact has a string that the new value lacks.
+ * The `newest` row, with the former value of each output that an old fact still uses. Facts of releases up to 0.6.0
+ * have no `results_of`, so only the former row leads from their values to a resource.
  */
 function withValuesInUse(newest: NeedsRow, former: NeedsRow, claims: readonly Owned[]): NeedsRow {
   const [outputs, resources] = [{ ...newest.outputs }, { ...newest.resources }];

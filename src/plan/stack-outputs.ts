@@ -51,7 +51,7 @@ export function withResults(output: Output, results: Results, reviewed?: Json): 
   return { ...output, value, after: [...new Set(after)], ...(isSecret && { isSecret }) };
 }
 
-/** An output that needs a skipped step keeps the value that the log has, so its readers get that. */
+/** Gives an output that needs a skipped step the value that the log has, so that its readers get that. */
 export function withPublished(output: Output, published: OutputsRow | undefined): Output {
   const value = memberOf(published?.outputs, output.name);
   const { needsSkipped, ...rest } = output;
@@ -141,7 +141,7 @@ export async function unplannable(
 /** The inputs that hold a resource's own name, possibly after that of its parent. */
 const NAME_INPUTS = ['name', 'display_name', 'displayName', 'shortName', 'account_id', 'accountId', 'constraint'];
 
-/** A parent or a member may be unknown in a plan. A reviewer must see the resource's own name. */
+/** An error if the resource's own name is unknown until apply: a reviewer must see it. A parent or a member may be. */
 function lateName(run: StepRun): readonly Diagnostic[] {
   const { step } = run.item;
   if (run.kind !== 'ensure' || run.urn !== null) return [];

@@ -323,7 +323,7 @@ export class StepRun {
     return this.decision.change === 'blocked' ? null : this.decision.held;
   }
 
-  /** A blocked step has none, except that a read step still shows its reads. */
+  /** The planned requests. A blocked step has none, except that a read step still shows its reads. */
   get requests(): readonly PlannedRequest[] {
     if (this.decision.change !== 'blocked') return this.decision.requests;
     const { catalogue, declaration, step } = this.item;

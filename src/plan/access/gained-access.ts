@@ -95,7 +95,7 @@ export class Gains {
     });
   }
 
-  /** An output that is not published yet may name anybody. */
+  /** The new access that a step of a deferred stack will give. An output that is not published yet may name anybody. */
   #deferredBy(step: DeferredStep): readonly Held[] {
     const { item, desired, gain } = step;
     const group = traitsOf(step).membership?.(desired).group;
@@ -106,6 +106,7 @@ export class Gains {
     return gained.map((access) => ({ ...access, ...late, stack: gain.stack, groups, gain }));
   }
 
+  /** The grants and memberships in the log that this run has no step for. */
   #ownedOutsideRun(): readonly Held[] {
     const { ownership } = this.#context;
     const planned = new Set(this.#runs.map(({ urn }) => ownership.keyOf(urn ?? '')));

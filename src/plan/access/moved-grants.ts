@@ -33,12 +33,12 @@ function grantsOfAllStacks(run: AskingRun, valuesOf: (item: PreparedStep) => Pro
   return declaredAccess({ ...run, resolve }, 'listed stacks');
 }
 
-/** The grants on a resource are planned after it, so their references are resolved by reads. */
+/** The declared grants, before their steps are planned. Their references are resolved by reads instead. */
 const grantsAheadOfPlan = onceWeakly((context: Planning) =>
   grantsOfAllStacks(context, ({ step }) => readAsDeclared(context, step.address)),
 );
 
-/** Sets the entries that the step's update would drop from its resource's list, and that another step declares, or may. */
+/** Keeps each entry of the access list that the update would drop, but that another step declares, or may. */
 export async function spareEntries(context: Planning, run: StepRun, seen: PresentObservation): Promise<void> {
   const { prepared, ownership } = context;
   const declared = await grantsAheadOfPlan(context);
@@ -74,7 +74,7 @@ export interface Heir {
   readonly isCertain: boolean;
 }
 
-/** The heirs of the claims that a run would prune, by URN. */
+/** For each grant that a run would prune, by URN: the other step that declares it now, if there is one. */
 export function heirsOfPruned(context: Planning, claims: readonly Owned[], planned: readonly StepRun[]) {
   return heirsOf(context.ownership, claims, () => {
     const runs = new Map(planned.map((run) => [run.address, run]));

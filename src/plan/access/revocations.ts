@@ -70,12 +70,15 @@ function waitsFor(lost: readonly Access[], gain: Gain): Phrase {
   return phrase('awaits_gain', stayingAccess(lost), gain.address, gain.change === 'blocked' ? 'blocked' : 'held');
 }
 
-/** An offline plan does not know whether a step will write. */
+/** Whether the gain will not happen in this run: it is held, blocked or deferred. One that is unknown offline may. */
 function isStuck(gain: Gain): boolean {
   return !isStep(gain) || (!hasPendingWrite(gain) && gain.change !== 'unknown');
 }
 
-/** The update follows the gains that don't need it, so one request is usually enough: see apply/split-access-update.ts. */
+/**
+ * Orders the update of an access list after its members' new grants, unless those need the update, and warns of each
+ * entry that must stay. One request is then usually enough: see apply/split-access-update.ts.
+ */
 function awaitInList({ prepared }: Planning, update: StepRun, movers: readonly Mover[], graph: StepGraph): void {
   if (update.change !== 'update') return;
   update.movers = movers;

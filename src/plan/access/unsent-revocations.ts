@@ -9,12 +9,12 @@ import type { Prepared } from '../prepare/prepare.ts';
 import { type Gain, isStep, type StepRun } from '../step-run.ts';
 import { gainedBy, revokedBy } from './step-access.ts';
 
-/** The subject of a sentence. A key is simply "it". */
+/** The access in words, as the subject of a sentence. Without any, as for a key, it is "it". */
 export function stayingAccess(revoked: readonly Access[]): string {
   return revoked.length === 0 ? 'it' : shortList(revoked.map(accessText));
 }
 
-/** The hint has a plan that leaves the successor out. */
+/** The hint for a revocation that waits: fix its successor, or make a plan that leaves the successor out. */
 export function wayToRevoke({ options }: Prepared, revocation: StepRun, successor: Gain): Hint {
   const { item, owned } = revocation;
   const mend = wayToGain(successor);
@@ -41,6 +41,7 @@ export function stillListed(prepared: Prepared, update: StepRun, why: Diagnostic
   return [update.locate({ ...blockedBy('still_needed', detail, { hint }), severity: 'warning' })];
 }
 
+/** The hint for sending a list's revocations without whatever has stopped its update. Null if there is no way. */
 function wayToUnlist({ options }: Prepared, update: StepRun, why: Diagnostic): Hint | null {
   const alone = planAlone(update, options);
   // `--target` takes a step's dependencies along, but no earlier environment.

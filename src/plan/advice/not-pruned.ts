@@ -62,7 +62,7 @@ export function notPruned(
   return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
 }
 
-/** The old resources of a renamed module get the same advice. The returned function leaves it to the first of them. */
+/** Returns a function that gives a module's hint to the first of its old resources, and points the others to it. */
 export function hintsOncePerUse(context: Planning): (owned: Owned, found: Diagnostic) => Diagnostic {
   const firsts = new Map<string, Owned>();
   return (owned, found) => {
@@ -85,6 +85,7 @@ export function hasLostStep(reason: Reason, context: Planning, { step, stack }: 
   return isProtected(reason.protection ?? protectionOf(context.ownership, owned)) && wayToKeep(context, owned) === null;
 }
 
+/** The hint for a resource that `unprotect` can't free while the plan creates another of its kind. Else null. */
 function wayAfterCreate({ awaitsCreate }: AdvisedReason, { step }: PreparedStep): string | null {
   if (awaitsCreate === undefined) return null;
   return awaitsCreate === 'listed'
@@ -92,7 +93,7 @@ function wayAfterCreate({ awaitsCreate }: AdvisedReason, { step }: PreparedStep)
     : `${wayWithoutBlock(step.address, step.source.file)} That takes a plan which creates no other of its kind.`;
 }
 
-/** A sentence for each guard that would stop the delete once `reason` has ended. Each starts with a blank. */
+/** A sentence for each obstacle that would still stop the delete once `reason` has ended. Each starts with a blank. */
 export function furtherGuards({ further = [] }: Reason, { ownership }: Planning, item: PreparedStep): Hint {
   const { held } = item;
   const ofReasons = further.map(({ kind, why }) =>
@@ -107,7 +108,10 @@ export function furtherGuards({ further = [] }: Reason, { ownership }: Planning,
   );
 }
 
-/** Starts with a blank. Empty for a kind whose contents never stop its delete. */
+/**
+ * Says whether the delete needs an empty resource, or takes its contents along. It starts with a blank, and is empty
+ * for a kind whose contents never stop its delete.
+ */
 export function emptyingHint(ownership: Ownership, item: PreparedStep): string {
   const { spec, declaration } = item;
   const urn = declaration.urn ?? '';
@@ -117,6 +121,7 @@ export function emptyingHint(ownership: Ownership, item: PreparedStep): string {
     : ' Its step has options that also delete all its contents, even those that no step declares.';
 }
 
+/** The hint that the reason or its obstacle brings along. Undefined if it has none. */
 function ownHint(reason: AdvisedReason, context: Planning, item: PreparedStep): Hint | undefined {
   const { kind, hint = reason.obstacle && hintToUnprotect(reason, context, item) } = reason;
   return hint !== undefined && (kind === 'protected' || kind === 'contained')
@@ -124,12 +129,12 @@ function ownHint(reason: AdvisedReason, context: Planning, item: PreparedStep): 
     : hint;
 }
 
-/** Follows the advice on how to end a protection. */
+/** The sentences that follow the advice on ending a protection: further obstacles, and how to keep the resource. */
 function afterProtection(reason: Reason, context: Planning, item: PreparedStep): Hint {
   return advice`${furtherGuards(reason, context, item)}${wayToLeave(reason, context, item)}`;
 }
 
-/** The safe way for a found resource, and for one without a step to put back. Starts with a blank. */
+/** The sentence that advises `forget`, starting with a blank. Empty if the better remedy is to put the step back. */
 function wayToLeave(reason: Reason, context: Planning, item: PreparedStep): Hint {
   const isFound = [reason, ...(reason.further ?? [])].some(({ kind }) => kind === 'found');
   return !isFound && hasLostStep(reason, context, item)
@@ -165,7 +170,10 @@ export function wayByConsent(reason: Reason, context: Planning, item: PreparedSt
   return sentence`${rest}${way}${guards}`;
 }
 
-/** A report would word a mention as kind and name, and the entry needs the exact URN. */
+/**
+ * Advises an entry of `unprotect` where the plan prints no block to paste. The URN is plain text, because a report
+ * would shorten a mention to kind and name.
+ */
 function wayWithoutBlock(entry: string, file: string): string {
   return `Its URN is ${entry} and an entry for it under unprotect in ${file} would delete its data.`;
 }
@@ -174,7 +182,10 @@ function isOfProtection({ kind, why }: Reason): boolean {
   return kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
 }
 
-/** If a step may have been meant for the resource, the first remedy is to keep it. Its step must not be unprotected. */
+/**
+ * The hint for a protected resource that a step may still be meant for: first how to keep it, then how to delete it
+ * without unprotecting that step. Null if there is no such step.
+ */
 function wayForFormer(reason: AdvisedReason, context: Planning, item: PreparedStep): Hint | null {
   const { ownership } = context;
   const owned = ownership.entryOf(item.step.address, item.stack);
@@ -189,7 +200,7 @@ function wayForFormer(reason: AdvisedReason, context: Planning, item: PreparedSt
   return advice`${keep} ${remove}`;
 }
 
-/** The same for all the old resources of a shipped module, whose steps nobody can declare one by one. */
+/** Advises using a shipped module a second time, to reach its old resources. Nobody can declare those one by one. */
 function wayToMoveData(context: Planning, owned: Owned, use: string): Hint {
   const copy = furtherStep({ ...stepOfOwned(context, owned), address: use });
   return sentence`To move their data, add the former step again as ${copy.address}, and remove it when you are done.${wordSharing(placeReturn(context, copy))}`;

@@ -97,7 +97,7 @@ interface EarlierApply {
   readonly edits: readonly AdvisedEdit[];
 }
 
-/** Undefined unless a protection or another obstacle keeps the resource. */
+/** How the user can get a kept resource deleted. Undefined unless a protection or another obstacle keeps it. */
 export function wayPast(context: Advising, reason: Reason, kept: Kept): WayPast | undefined {
   const { obstacle, kind, shield, protection } = reason;
   if (typeof obstacle === 'string') return { hint: PLAIN_WAYS[obstacle] };
@@ -144,16 +144,21 @@ function wayPastProtection(context: Advising, obstacle: ProtectionObstacle, kept
   }
 }
 
+/** Puts the sentence that gives the cause before the hint. */
 function after(cause: Hint, way: WayPast): WayPast {
   return { ...way, hint: sentence`${cause} ${way.hint}` };
 }
 
+/** The settings that must be turned off to end the protection: the cloud's own, `protect`, or both. */
 function liftingOf(owned: Owned, protection: Protection): Lifting {
   const { guard } = protection;
   return { owned, guard, release: guard === null || isExplicit(withoutGuard(protection)) };
 }
 
-/** The resource's own release, where it works, because the container's frees all the contents. */
+/**
+ * How to delete a resource that its container protects. It advises releasing the resource alone where that works,
+ * because releasing the container frees all the contents.
+ */
 function wayPastContainer(context: Advising, kept: Kept, container: Owned, protection: Protection): WayPast {
   const { ownership } = context;
   const { owned, way } = kept;
@@ -178,13 +183,14 @@ function wayPastContainer(context: Advising, kept: Kept, container: Owned, prote
   return isLocked ? after(cause, alone) : alone;
 }
 
-/** A delete step's own word counts in the same plan. */
+/** Advises `protect: false` on a delete step, where it counts in the same plan. */
 function releaseDeleteStep(context: Advising, { item, owned, lead = TO_DELETE }: Kept, isOwn: boolean): WayPast {
   const edits = placeRelease(context, item ? editedStep(item) : stepOfOwned(context, owned), isOwn);
   const remedy: Remedy = { lead, verb: 'write', edits, loses: lossOf(context, owned, item) };
   return { remedy, hint: sentence`${wordRemedy(remedy)}${isOwn ? ` ${NOT_INHERITED}` : ''}` };
 }
 
+/** The step on which the user must edit the protection of `owned`: the kept resource, or one that keeps it. */
 function stepOf(context: Advising, { way, item, owned: own }: Kept, owned: Owned): EditedStep {
   if (owned === own && way === 'clean-up') return { ...stepOfOwned(context, owned), state: 'dropped' };
   if (owned !== own || way === 'prune' || item === undefined) return stepOfOwned(context, owned, own.stack);
@@ -194,7 +200,7 @@ function stepOf(context: Advising, { way, item, owned: own }: Kept, owned: Owned
   return step.rendered?.address === item.step.address ? { ...step, state: 'dropped', rendered: undefined } : step;
 }
 
-/** The way that takes an earlier apply. */
+/** Advises an earlier apply that ends the protection: by editing the step, or by declaring it again if it is gone. */
 export function lift(
   context: Advising,
   kept: Kept,
@@ -210,7 +216,7 @@ export function lift(
   return { remedy, hint: sentence`${wordRemedy(remedy)}${notes}` };
 }
 
-/** Leaves out each edit that the step has already. */
+/** The edits that end the protection, without those that the step has already. */
 function missingEdits(context: Advising, kept: Kept, lifting: Lifting, step: EditedStep): readonly AdvisedEdit[] {
   const { owned, guard = null } = lifting;
   // An apply without `protect: false` would end the applied one.
@@ -228,7 +234,7 @@ function returnsInOwnStep({ lifting, step, edits }: EarlierApply): boolean {
   return isGone(step) && lifting.release === 'own' && edits.every(({ reach }) => reach === undefined);
 }
 
-/** Starts with a blank. */
+/** Says that an inherited `protect: false` does not count, where that matters. Starts with a blank. */
 function inheritanceNote(apply: EarlierApply): string {
   const lacksOwnRelease = apply.lifting.release === 'own' && !apply.step.rendered?.hasOwnRelease;
   return lacksOwnRelease && !returnsInOwnStep(apply) ? ` ${NOT_INHERITED}` : '';
@@ -251,7 +257,7 @@ function editPresentStep(kept: Kept, { lifting, step, edits }: EarlierApply): Re
   };
 }
 
-/** The step is gone, and must come back for one apply. */
+/** The remedy for a resource whose step is gone: declare it again for one apply, with the edits. */
 function declareAgain(context: Advising, kept: Kept, apply: EarlierApply): Remedy {
   const { way, lead = TO_DELETE } = kept;
   const { lifting, step, edits } = apply;
@@ -267,11 +273,12 @@ function declareAgain(context: Advising, kept: Kept, apply: EarlierApply): Remed
   };
 }
 
-/** Empty for a step that this run has read in the kept resource's stack. Else it starts with a blank. */
+/** The words " in stack <name>" for a step of another stack, or one that this run has not read. Else empty. */
 function inOtherStack({ owned }: Kept, { stack, state }: EditedStep): string {
   return stack === owned.stack && state !== 'unread' ? '' : ` in stack ${stack}`;
 }
 
+/** The edit that turns the cloud's deletion protection off. Empty if the step has it already. */
 function guardOff(context: Advising, step: EditedStep, owned: Owned, guard: string): readonly AdvisedEdit[] {
   const valueIn = (fields: Json) => guard.split('.').reduce<Json>((value, key) => objectOf(value)[key] ?? null, fields);
   const declared = step.rendered && valueIn(displayObject(step.rendered.input));
@@ -282,7 +289,10 @@ function guardOff(context: Advising, step: EditedStep, owned: Owned, guard: stri
     : placeEdit(context, step, { ...inputEdit(guard, off), turnsOff: true, liftsProtection: true });
 }
 
-/** The log has a module's steps, but not the module. Starts with a blank. */
+/**
+ * A sentence on the input by which a shipped module ends the protection, if the run has not read the module: the log
+ * has only its steps. Starts with a blank.
+ */
 function inputOfUnreadModule(
   { ownership }: Advising,
   { address, chain }: EditedStep,
@@ -296,7 +306,7 @@ function inputOfUnreadModule(
   return ` A shipped module takes that as an input: write ${editWords(edit)} in the step ${use}.`;
 }
 
-/** Undefined if the resource's delete loses no data. */
+/** The words for what the resource's delete loses, such as "its data". Undefined if it loses none. */
 function lossOf({ ownership }: Advising, owned: Owned, item?: PreparedStep): string | undefined {
   if (ownership.hasTrait(owned, 'hasFirmProtection')) return 'the data that it encrypted';
   if (ownership.hasTrait(owned, 'takesContents')) return 'its contents and their data';

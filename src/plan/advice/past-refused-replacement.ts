@@ -104,8 +104,9 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
 }
 
 /**
- * A store's data is worth a successor beside it. So the way of `replacing` it comes second, and only once a replacement
- * is asked for. It is left out beside a way of `keeping` the store, whose new name may be a typo.
+ * The error for replacing a protected data store. Its hint first advises a new store beside the old one, or `keeping`
+ * the old one if the new name may be a typo. The way of `replacing` it follows only if a replacement was asked for, and
+ * never beside `keeping`.
  */
 function refusalForStore(
   context: PlanContext,
@@ -122,7 +123,7 @@ function refusalForStore(
   return { ...refusal, hint: sentence`${hint ?? ''} ${replacing}` };
 }
 
-/** For a hint whose lines to paste belong to an earlier apply. */
+/** Advises `replace: true` without lines to paste, for a hint whose lines belong to an earlier apply. */
 function replaceInWords(context: PlanContext, item: PreparedStep): string {
   const stacks = placeEdit(context, editedStep(item), REPLACE)[0]?.otherStacks ?? [];
   const reach = stacks.length === 0 ? '' : ` (it reaches ${shortList(stacks)} too)`;
@@ -154,7 +155,10 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
   });
 }
 
-/** Where the logical id ties a step to its resource, an edited name that can't change may be a typo. */
+/**
+ * Advises going back to the old name, or a new logical id, if the step has edited a name that can't change. Null unless
+ * the logical id ties the step to its resource.
+ */
 function oldNameHint({ item, live }: StepRun, { lastDesired }: Owned): Hint | null {
   if (item.catalogue.labels === null || !live?.change.fixed.includes('name')) return null;
   const name = textAt(objectOf(lastDesired), 'name');
@@ -163,7 +167,10 @@ function oldNameHint({ item, live }: StepRun, { lastDesired }: Owned): Hint | nu
   return advice`To keep it, go back to ${stepEdit(inputEdit('name', name))}. To create an empty one with the new name, give the step ${newId}.`;
 }
 
-/** A new step that differs from an existing store has more likely described it wrongly than asked for an empty one. */
+/**
+ * Advises the live values for a new step that differs from an existing data store in immutable fields. It has more
+ * likely described the store wrongly than asked for an empty one. Null if no edit fits.
+ */
 export function wayToMatchStore(context: PlanContext, run: StepRun): Hint | null {
   const { item, live, ownership, urn, stack } = run;
   if (live === null || ownership.entryOf(urn ?? '', stack) !== null || withoutData(run) === '') return null;
@@ -183,17 +190,20 @@ export function placeOfKeys({ step }: PreparedStep): string {
   return step.module?.isShipped ? `${outermostUse(step.address)}, for all the steps of its module` : 'the step';
 }
 
-/** Where the logical id ties a step to its resource, another name alone would rename the old resource. */
+/**
+ * The words that advise a new name. Where the logical id ties a step to its resource they advise a new id too, since a
+ * name alone would rename the old resource.
+ */
 export function anotherName({ catalogue }: PreparedStep): Hint {
   return catalogue.labels === null ? ANOTHER_NAME : stepEdit(NEW_NAME, NEW_LOGICAL_ID);
 }
 
-/** Follows a sentence that advises `anotherName`. */
+/** A sentence on what else a new resource needs besides `anotherName`, starting with a blank. Often empty. */
 export function besidesName({ live }: StepRun): string {
   return live?.successorNeeds === undefined ? '' : ` ${live.successorNeeds}`;
 }
 
-/** Ends a sentence that advises a new resource in place of the step's. */
+/** The words for what a new resource would lack, such as ", without its data". Empty if nothing is lost. */
 export function withoutData({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
   if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
   if (ownership.hasTrait(spec, 'losesData') || ownership.holdsData(spec, live?.resource)) return ', without its data';
@@ -202,6 +212,7 @@ export function withoutData({ ownership, live, desired, item: { spec, catalogue 
   return loses === undefined ? '' : `, without ${loses}`;
 }
 
+/** Advises a new resource under another name in place of a replacement, and says how its users can follow. */
 function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
   const warmUp = warmUpOf(run);
   const another = anotherName(run.item);
@@ -225,14 +236,17 @@ interface Follower {
   readonly edit?: Advice;
 }
 
-/** They all have the same `way`. */
+/** The words for the steps that follow a new resource in the same `way`. */
 function wordFollowers(followers: readonly Follower[]): Hint {
   const steps = shortList([...new Set(followers.map(({ step }) => step))]);
   const edits = followers.flatMap(({ edit = [] }) => edit);
   return advice`, and ${followers[0]?.way ?? ''} ${steps}${edits.length === 0 ? '' : FOR_ONE_APPLY}${edits}`;
 }
 
-/** For a kind without field rules, only the step's own plan can tell whether a replacement is possible. */
+/**
+ * Whether the step takes a result of `run` in a field that its kind marks as immutable. Only its own plan can tell
+ * whether it can be replaced.
+ */
 function isBlockedBySuccessor({ spec, declaration }: PreparedStep, run: StepRun): boolean {
   return Object.entries(spec.kind === 'ensure' ? declaration.desired : {}).some(
     ([field, value]) =>
@@ -240,7 +254,7 @@ function isBlockedBySuccessor({ spec, declaration }: PreparedStep, run: StepRun)
   );
 }
 
-/** Null unless the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
+/** The advice to replace a step that takes a result of `run` in an immutable field. Null for any other step. */
 function wayToFollow(item: PreparedStep, run: StepRun): Follower | null {
   const { step, spec, declaration, catalogue } = item;
   const traits = catalogue.traitsOf(spec.resourceType);
@@ -270,6 +284,7 @@ export function refusalForLostStore(context: PlanContext, store: Owned, reason: 
   return diagnostic('PROTECTED', mustStay(reason), { hint, replacement: { hasCompleteHint: true } });
 }
 
+/** The hint for a resource that can't be replaced because others use it: give it a new name, and move them over. */
 export function wayPastUsers(context: PlanContext, run: StepRun, users: readonly Pick<Owned, 'step' | 'urn'>[]) {
   const names = resourceList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
   if (!run.ownership.hasTrait(run.item.spec, 'isTemplate'))

@@ -63,7 +63,7 @@ export function editedStep({ step, stack }: PreparedStep): EditedStep {
   };
 }
 
-/** By address and by name. The name of a use leads to one of its module's steps. */
+/** A playbook's steps, by address and by name. The name of a step with `use` leads to one of its module's steps. */
 const stepsIn = onceWeakly(
   ({ steps, idleSteps }: Playbook) =>
     new Map(
@@ -90,7 +90,7 @@ export function stepOfOwned({ prepared, ownership }: Advising, owned: Owned, fro
   return meansAnother ? furtherStep(known) : { ...known, state: 'declared', chain, rendered: step };
 }
 
-/** A step that has yet to be written, because the former one now means another resource. */
+/** Stands for a step `old_<name>` that the user has yet to write, because the former one now means another resource. */
 export function furtherStep({ stack, address, file }: Pick<EditedStep, 'stack' | 'address' | 'file'>): EditedStep {
   return {
     stack,
@@ -108,7 +108,10 @@ export function isEditable({ address, chain }: EditedStep): boolean {
   return own === undefined || own.isUse ? outermostUse(address) === null : !own.isInShippedModule;
 }
 
-/** A module can't lift a protection alone, and its caller can't lift the module's. `isOwn`: an inherited word won't do. */
+/**
+ * The edits that give a step `protect: false`. Inside a module that may take several, because a module can't lift a
+ * protection alone, and its caller can't lift the module's. `isOwn`: an inherited value won't do.
+ */
 export function placeRelease(context: Advising, step: EditedStep, isOwn = false): readonly AdvisedEdit[] {
   const { chain } = step;
   const inner = chain.flatMap((one, depth) => {
@@ -121,7 +124,7 @@ export function placeRelease(context: Advising, step: EditedStep, isOwn = false)
   return hasOuter ? inner : [...inner, ...placeEdit(context, step, RELEASE, 0)];
 }
 
-/** A removed step that comes back would come back in each stack of its playbook. */
+/** The edit that enables a removed step in one stack alone. Without it, the step would come back in each stack. */
 export function placeReturn(context: Advising, step: EditedStep): readonly AdvisedEdit[] {
   const edits = step.state === 'removed' ? placeEdit(context, step, { key: 'enabled', value: true }) : [];
   return edits.map((edit) => ({ ...edit, alone: { otherwise: null } }));
@@ -158,12 +161,13 @@ function forAllStacks({ chain }: EditedStep, placed: AdvisedEdit): AdvisedEdit {
 
 const CONSTANT = /^(?:'[^']*'|[\d.]+|true|false|omit)$/;
 
-/** The stack has a value of its own already: in its file, or in a template on its name. */
+/** Whether the stack has a value of its own already: in its file, or in a template on its name. */
 function isOwnValue({ ports }: Advising, { alone, stack }: AdvisedEdit): boolean {
   if (alone === undefined) return false;
   return 'otherwise' in alone || ports?.fileReaders?.isInOwnFile(stack, alone.variable) === true;
 }
 
+/** Places the edit on the step at `depth`. Inside a shipped module, it moves out to the step with `use`. */
 function placeInChain(context: Advising, step: EditedStep, edit: PlainEdit, depth: number): readonly AdvisedEdit[] {
   const { stack, chain, address } = step;
   const written = chain[depth];
@@ -192,6 +196,7 @@ function keysOf({ under = [], key }: PlainEdit): readonly string[] {
   return [...under, key];
 }
 
+/** How to write the edit so that other stacks keep their value: by a variable, or by a template on the stack's name. */
 function sparingForm({ ports }: Advising, step: EditedStep, edit: PlainEdit, depth: number): AdvisedEdit['alone'] {
   const written = step.chain[depth];
   if (written === undefined) return edit.liftsProtection ? { otherwise: 'omit' } : undefined;
@@ -212,7 +217,10 @@ function sparingForm({ ports }: Advising, step: EditedStep, edit: PlainEdit, dep
   return { otherwise, only };
 }
 
-/** Undefined if the stack has no file of its own, or the present value can't stand under `workload`. */
+/**
+ * A new variable for the edit, in the stack's own file. Undefined if it has no such file, or the present value can't
+ * stand under `workload`.
+ */
 function newVariable(ports: Advising['ports'], stack: string, written: StepInFile, edit: PlainEdit) {
   const present = written.valueForWorkload(keysOf(edit));
   const variable = `${written.name}_${edit.key}`.replace(/\W/g, '_').replace(/^\d/, '_$&');
@@ -231,7 +239,7 @@ function newValueOf(step: EditedStep, { key }: PlainEdit): string | null {
   return `${step.rendered?.logicalId ?? step.address.toLowerCase().match(/\w+/g)?.join('-')}-2`;
 }
 
-/** Some kinds allow no hyphen. */
+/** A name for the next resource: `db-main-2`, or `orders2` if the name has no hyphen, since some kinds allow none. */
 export function successorOf(name: string): string {
   return /-[^/]*$/.test(name) ? `${name}-2` : `${name}2`;
 }
@@ -245,7 +253,7 @@ function stepsMovingWith({ prepared, ownership }: Advising, item: PreparedStep, 
   return [...(prepared?.declared.values() ?? [])].filter(moves).map(editedStep);
 }
 
-/** Words after a bare command would be pasted with it. */
+/** Appends `words` to the hint. A command at its end gets backticks first, so that they aren't pasted with it. */
 function followedBy(hint: Hint, words: Hint): Hint {
   const parts = [hint].flat().filter((part) => part !== '');
   const last = parts.at(-1);

@@ -108,6 +108,7 @@ async function noteUnread(context: PlanContext, unread: readonly StepRun[]): Pro
   return revisions;
 }
 
+/** The error that blocks an authoritative step, such as an unreadable policy. Null if there is none. */
 function obstacleTo(review: PlannedReview, declared: DeclaredGrants): Diagnostic | null {
   const { survey, lead } = review;
   if (survey.kind === 'unreadable') return survey.why;
@@ -126,6 +127,7 @@ function policyHolder({ ownership, item: { catalogue, spec, declaration }, desir
   return catalogue.containersOf(spec.resourceType, ownership.canonicalUrn(urn), sample)[0];
 }
 
+/** Whether the step's stack alone has created the resource whose policy the step covers. */
 function isOnOwnCreation(run: StepRun, holder = policyHolder(run)): boolean {
   const { ownership, stack, dependencies } = run;
   const grant = placedOf(run);
@@ -147,6 +149,7 @@ export function isOfUnknownAgent({ isLikeAgent, urn }: LiveGrant, { ownership }:
   return isLikeAgent && !ownership.ownedAs(urn).some(isMade);
 }
 
+/** The error for undeclared members that are named like service agents, but that the cloud does not list. Else null. */
 function unlistedAgents({ undeclared, lead }: PlannedReview, declared: DeclaredGrants): Diagnostic | null {
   const unlisted = undeclared.filter(
     (grant) =>

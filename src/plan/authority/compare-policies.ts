@@ -36,6 +36,7 @@ export interface PolicyReview<Instance extends Covering = Covering> {
   readonly unknownRoles: readonly { readonly instance: Instance; readonly why: Diagnostic }[];
 }
 
+/** Reads each covered IAM policy, and finds the grants in it that `declared` does not allow. */
 function reviewBy<Instance extends Covering>(
   all: readonly Instance[],
   declared: DeclaredGrants,
@@ -78,7 +79,7 @@ export async function reviewPolicies<Instance extends Covering>(all: readonly In
   return wouldRevoke && request.ports.listedStacks !== undefined ? await within('listed stacks') : own;
 }
 
-/** The cloud refuses a grant of a mistyped role. So only a role without members can go unnoticed. */
+/** Checks that each role without members exists. A mistyped role with members needs no check: the cloud refuses it. */
 async function unknownRolesOf<Instance extends Covering>(instances: readonly Instance[], survey: PolicySurvey) {
   if (survey.kind !== 'read') return [];
   const checks = instances.map(async (instance) => {

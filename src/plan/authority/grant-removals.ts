@@ -101,7 +101,7 @@ function joiningByGroup(own: readonly StepRun[]) {
   return groupBy(own.filter(joins).filter(hasPendingWrite), ({ item, desired }) => holderOf(item, desired));
 }
 
-/** A member leaves after the new ones have had their turn, because the caller may have its access through that member. */
+/** Orders a member's removal after the group's new members, because the caller may have its access through that one. */
 function afterJoining(item: PreparedStep, removal: Removal, joining: ReturnType<typeof joiningByGroup>): PreparedStep {
   const { urn, aliases, desired, by, held } = removal;
   const group = held === null && by.ownership.hasTrait(by.item.spec, 'groupAsMember') ? [by.address] : [];
@@ -134,6 +134,7 @@ function loggedGrants({ ownership, openIntents }: PlanContext): LoggedGrants {
   return groupBy(grants, ({ desired }) => textAt(desired, 'resource'));
 }
 
+/** The grants to remove from one policy: the undeclared live ones, and logged ones that are gone already. */
 function removalsOf(context: PlanContext, authorities: Authorities, review: PlannedReview, logged: LoggedGrants) {
   const { declared } = authorities;
   const { survey, undeclared, covers, lead } = review;

@@ -18,7 +18,7 @@ export function judgeCreate({ assessment: { obstacles, warnings }, item }: StepR
   return obstacles.map((one) => (one.cause === 'later_version' ? { ...one, hint: WITHOUT_UNCHECKED } : one));
 }
 
-/** A blocked update still shows the read's warnings, which may explain its errors. */
+/** The errors and warnings of an update. A blocked one also shows the read's warnings, which may explain its errors. */
 export function judgeUpdate(run: StepRun): readonly Diagnostic[] {
   const { assessment, live } = run;
   const errors = [...assessment.obstacles, ...(live?.change.refusals ?? [])].filter(isError);
@@ -45,7 +45,10 @@ function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): reado
   );
 }
 
-/** No update may go out under the token of a failed execution: it would hide the failure, and run nothing. */
+/**
+ * The errors for updating a job whose execution has failed, under the same token. That would hide the failure, and run
+ * nothing.
+ */
 export function whyHidesFailure({ live, item }: StepRun): readonly Diagnostic[] {
   const failure = failureOf(live);
   if (live === null || !failure?.isOfExecution || item.reconcile === 'report') return [];

@@ -51,7 +51,7 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   return [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics];
 }
 
-/** Those of the errors that the log and the step's own read show, for a step that does not ask for a replacement. */
+/** The errors of `whyNotReplaced` that need no further read, for the hint of a step that asks for no replacement. */
 export async function knownRefusals(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
   const live = new Map(run.live === null ? [] : [[run.ownership.keyOf(owned.urn), liveFields(run.live)]]);
   return [...(await whyStays(context, run, owned, { live, dependants: [] })), ...whyTiedToId(run)];
@@ -68,7 +68,10 @@ export async function insteadOfReplacement(
   return await sessionOf(provider).insteadOfReplacement(item.declaration, desired, live);
 }
 
-/** Lifting a protection does not help while others need the resource, or the cloud objects. Its error then has no hint. */
+/**
+ * The errors for an old resource that must stay, as protected or needed. The hint to lift a protection is dropped if
+ * that would not help, because others need the resource or the cloud objects.
+ */
 async function whyStays(
   context: PlanContext,
   run: StepRun,

@@ -41,8 +41,9 @@ function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly CheckS
 }
 
 /**
- * Each subject is judged until a check refuses it, and a refused claim ends all judging. Later hints would be advice on
- * a write that must not happen, such as to empty another stack's bucket, or to replace another playbook's disk.
+ * Runs the checks on each of the step's subjects until one refuses it. A refused claim ends all judging. Later hints
+ * would be advice on a write that must not happen, such as to empty another stack's bucket, or to replace another
+ * playbook's disk.
  */
 async function judgeAll(checks: readonly AnyCheck[], run: StepRun, context: Contexts[Moment]) {
   const judged = new Map<AnyCheck, Judgement>();
@@ -63,7 +64,10 @@ function findingsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
   return judgements.flatMap(({ findings }) => findings);
 }
 
-/** The two halves of a replacement may have the same error. And the read may warn of what a check refuses. */
+/**
+ * The findings of the checks that have an error, each problem once. The two halves of a replacement may have the same
+ * error, and the read may warn of what a check refuses.
+ */
 function objectionsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
   const all = findingsIn(judgements.filter(({ findings }) => hasErrors(findings)));
   const alike = groupBy(all, problemKey);

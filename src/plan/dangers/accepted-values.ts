@@ -14,7 +14,10 @@ import { unmanagedDangers } from './step-dangers.ts';
 
 const isAdopting = ({ change, held }: PlannedStep) => change === 'adopt' && held === null;
 
-/** `--baseline`, and an adoption of undeclared changes alone, repeat the logged values of the declared fields. */
+/**
+ * Whether the adoption records the declared fields' live values. Ordinarily it does. `--baseline`, and an adoption of
+ * undeclared changes alone, repeat the logged ones.
+ */
 const recordsDeclared = ({ acceptance }: PlannedStep) => (acceptance?.of ?? 'resource') === 'resource';
 
 /** The note of an adoption whose resource has changed since the log's last record of it. */
@@ -35,7 +38,7 @@ export function acceptedDriftNote(run: PlannedStep): readonly Diagnostic[] {
   ];
 }
 
-/** The field, or its single values if some of them stay drift. */
+/** The paths that an adoption accepts of a field: the whole field, or single values if others stay drift. */
 function acceptedPartsOf(run: PlannedStep, field: string): readonly string[] {
   const sides = run.diff[field];
   const differences = sides ? differencesOf({ diff: { [field]: sides }, leaves: run.live?.change.leaves }) : [];
@@ -44,7 +47,7 @@ function acceptedPartsOf(run: PlannedStep, field: string): readonly string[] {
   return accepted.length === differences.length ? [field] : accepted;
 }
 
-/** Also for a step that has nothing else to adopt. */
+/** Warns of live values that the log can't hold, and that so stay drift, even if the step has nothing else to adopt. */
 export function unacceptedDriftWarning(run: PlannedStep): readonly Diagnostic[] {
   if (run.item.reconcile !== 'adopt' || run.item.held !== null || run.held !== null || run.change === 'blocked')
     return [];

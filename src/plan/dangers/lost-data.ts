@@ -64,7 +64,10 @@ function recreatesStore(run: PlannedStep): boolean {
   return wasDeletedOutside(run) && hasLostData(ownership, { ...item.spec, lastDesired: recorded }, observation);
 }
 
-/** No replacement is the cause, because a container with declared contents is never replaced. */
+/**
+ * Whether the step creates a resource that the log has. A replacement of its container can't be the cause, because a
+ * container with declared contents is never replaced.
+ */
 function wasDeletedOutside(run: PlannedStep): boolean {
   return run.change === 'create' && run.present === false && isJsonObject(run.recorded);
 }

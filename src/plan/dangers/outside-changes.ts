@@ -75,18 +75,23 @@ export function outsideChanges(step: Step, context: OutsideContext): readonly Da
   return [...ofWrites, ...resets.map((reset) => overwritten(reset))];
 }
 
+/** The danger of overwriting a live value that this stack has never set. */
 function firstWrite(write: LeafDiff, { isSettingOfParent }: OutsideContext): readonly Danger[] {
   if (isSettingOfParent || !losesValue(write)) return [];
   return [overwritten(write, 'overwrites a value that this stack did not set')];
 }
 
-/** A write of any other value than the one that an adoption has displaced is an edit. A list goes by its elements. */
+/**
+ * Whether a write restores the value that an adoption has displaced. Any other value is an edit of the playbook. For a
+ * list it is always true, because its elements are compared later.
+ */
 function mayBePutBack(accepted: LeafDiff, writes: readonly LeafDiff[]): boolean {
   const { place, elements } = located(accepted);
   const putsBack = (write: LeafDiff) => located(write).place === place && jsonEquals(write.desired, accepted.desired);
   return elements !== undefined || writes.some(putsBack);
 }
 
+/** The fields that others have changed since the last apply: the declared ones that `drifted`, and the undeclared. */
 function changesByOthers(drifted: readonly LeafDiff[], context: OutsideContext): readonly Located[] {
   // The log lacks a secret's value, so only a secret that is gone counts.
   const isCertain = ({ desired, actual, elements }: LeafDiff) => actual === null || elements || !holdsHidden(desired);
@@ -122,6 +127,7 @@ function partsUndoing(write: LeafDiff, outside: readonly Located[]): readonly Le
   return [...parts].map(([path, actual]) => ({ path, actual, desired: null }));
 }
 
+/** Whether two differences are about the same value or list element, so that one undoes the other. */
 function overlap(one: Located, other: Located): boolean {
   if (!isRelated(one.place, other.place)) return false;
   const [outer, inner] = one.place.length <= other.place.length ? [one, other] : [other, one];
@@ -138,6 +144,7 @@ function overlap(one: Located, other: Located): boolean {
   );
 }
 
+/** The difference with its place in the live resource, and whether it concerns a live value or a missing one. */
 function located(difference: LeafDiff): Located {
   const { path, appliedPath: place = path, actual, elements = byValue(difference) } = difference;
   const isOfLive = elements === undefined ? actual !== null : elements.removed.length > 0;
@@ -145,7 +152,7 @@ function located(difference: LeafDiff): Located {
   return { place, actual, elements, isOfLive, isOfMissing };
 }
 
-/** Where a provider compares a list whole, only its value identifies an element. */
+/** The added and removed elements of a list that the provider compares whole. Undefined for any other value. */
 function byValue({ desired, actual }: LeafDiff): ElementChanges | undefined {
   if (!Array.isArray(desired)) return undefined;
   const namesIn = (list: Json) => new Set(listOf(list).map((element) => canonicalJson(element)));
@@ -154,7 +161,7 @@ function byValue({ desired, actual }: LeafDiff): ElementChanges | undefined {
   return { removed, added, isReordered: removed.length + added.length === 0 };
 }
 
-/** Setting an empty field, or adding to a list, overwrites nothing. */
+/** Whether the write overwrites or removes a live value. Setting an empty field, or adding to a list, does not. */
 function losesValue(write: LeafDiff): boolean {
   return located(write).isOfLive && !isEmptyMark(write.actual) && !jsonEquals(write.actual, {});
 }

@@ -108,7 +108,7 @@ export function unmanagedDangers(fields: FieldDetails['unmanaged_fields'] = []):
   return distinct(dangers);
 }
 
-/** Several fields of one new rule, such as a firewall rule's ports and ranges, have the same text. They are one danger. */
+/** One danger for each text. Several fields of one new rule, such as a firewall's ports and ranges, share theirs. */
 function distinct(dangers: readonly DescribedDanger[]): readonly DescribedDanger[] {
   return [...new Map(dangers.map((danger) => [danger.text, danger])).values()];
 }

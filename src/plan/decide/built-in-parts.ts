@@ -26,7 +26,7 @@ export function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): b
   });
 }
 
-/** A part may be named by results of its container that are unknown until apply. They repeat the declared values. */
+/** A guess at the result of a container's create, from its declared values. A built-in part may be named by it. */
 function expectedResult({ desired }: DecidedStep): StepResult {
   const known = displayObject(Object.fromEntries(Object.entries(desired).filter(([, value]) => isKnown(value))));
   const name = textAt(displayObject(desired), 'name').replace(/.*\//, '');

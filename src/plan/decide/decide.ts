@@ -187,6 +187,7 @@ function settle({ openIntents, ownershipAfter }: PlanContext, run: Deciding, evi
   return unsettled === null;
 }
 
+/** Proposes the change of a resource that was read: a delete, an adoption, a replacement, or what the diff needs. */
 async function proposeChange(
   context: PlanContext,
   run: Deciding,
@@ -315,6 +316,7 @@ function presence(seen: Observation): StepRun['present'] {
   return seen.kind === 'absent' ? false : 'unknown';
 }
 
+/** Decides an ensure step whose resource exists: ordinarily `update` or `none`, as its diff says. */
 function decideUpdate(run: Deciding, live: PresentObservation): void {
   const { options } = run.item.declaration;
   // A soft-deleted resource counts as present here, because it still occupies its name.
@@ -415,13 +417,14 @@ function compareForDelete(run: Deciding, seen: Observation): void {
   }
 }
 
+/** Decides `none` for a delete whose resource is gone, and whose name a new resource has taken. */
 function leaveNamesake(run: Deciding): void {
   const detail = 'an earlier run has deleted it; its name now belongs to a new resource, which is left alone.';
   run.present = false;
   decide(run, 'none', diagnostic('NAMESAKE', detail, { severity: 'warning' }));
 }
 
-/** One `forget` ends one stack's claim. */
+/** The `forget` commands that end every claim on the resource, one for each stack. */
 function forgetByAll({ owned, urn }: Deciding): Hint {
   const claims = claimsOn(owned);
   const flags = claims.length > 1 ? claims.map(({ stack }) => ['--stack', stack]) : [[]];
@@ -429,6 +432,7 @@ function forgetByAll({ owned, urn }: Deciding): Hint {
   return joinHints(commands, ', then ');
 }
 
+/** Decides a delete step. It never deletes a resource that was recreated under the logged one's name. */
 function decideDelete({ verb }: Prepared, run: Deciding, seen: Observation): void {
   // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a resource
   // that was recreated with another id, and only a different UID stops the delete.
@@ -460,6 +464,7 @@ function decideUnowned(run: Deciding, seen: Observation, { why, wasOurs }: Unown
   else decide(run, 'none');
 }
 
+/** Decides a step that adopts. It is blocked if its resource is missing, unreadable or another stack's. */
 function decideAdopt(prepared: Prepared, run: Deciding, seen: Observation): void {
   const { item } = run;
   const other = owningStacks(run).find(
@@ -576,6 +581,7 @@ function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic 
   return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
 }
 
+/** The remark on a create whose resource is not visible: a note before a first apply, a warning if the log owns it. */
 function unseenCreate({ owned }: Deciding, why: Diagnostic): Diagnostic {
   if (owned === undefined) return notVisible(why, 'That is normal before a first apply. The create shows which it is.');
   const detail =

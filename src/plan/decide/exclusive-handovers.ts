@@ -30,7 +30,10 @@ interface Handover {
 
 type HandoverRefusal = readonly [why: Hint, hint: Hint];
 
-/** Adds the waits to the steps. The caller passes the revisions to `revise`. */
+/**
+ * Orders each step that wants an exclusive resource after the update that frees it. Returns the blocks for the steps
+ * whose wish this plan can't meet, which the caller passes to `revise`.
+ */
 export function planHandovers(context: PlanContext, graph: StepGraph): readonly Revision[] {
   const { runs } = graph;
   const takers = runs.filter(({ wanted }) => wanted.length > 0);
@@ -91,7 +94,7 @@ function whyNotDeleted(step: StepRun | undefined): HandoverRefusal {
   return [held === null ? 'this plan does not delete it' : sentence`is not pruned: ${reasonSentence(held)}`, hint];
 }
 
-/** Null if `--prune` may delete the holder first. `unfreedTakers` checks later that it does. */
+/** Why the plan can't delete a holder that has no step. Null if `--prune` may, which `unfreedTakers` checks later. */
 function whyNotPruned(context: PlanContext, { taker, holder }: Handover): HandoverRefusal | null {
   const { prepared, ownership } = context;
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
@@ -125,7 +128,7 @@ function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Handov
 
 const LOSES_DATA = 'is not deleted first, because it holds data';
 
-/** Null if the step's write frees the thing. */
+/** Why the holder's step does not give up what the taker wants. Null if its write does. */
 function whyKept(giver: StepRun, { what, taker }: Handover): HandoverRefusal | null {
   const { address, change, held, assessment } = giver;
   if (held !== null || change === 'blocked')
@@ -139,14 +142,17 @@ function whyKept(giver: StepRun, { what, taker }: Handover): HandoverRefusal | n
     : [`its step ${address} keeps it`, `Have ${address} declare what it uses, without this one.`];
 }
 
-/** `edges` has all the handovers, so each step of a swap is refused for the same reason. */
+/** Refuses a handover whose giver waits for its taker. `edges` has all handovers, so both steps of a swap fail. */
 function whyLate(giver: StepRun, taker: StepRun, edges: ReturnType<typeof graphOf>): HandoverRefusal | null {
   if (!closureOf([giver.address], edges).has(taker.address)) return null;
   const hint = `Use two applies: first let ${giver.address} give it up, then add it here.`;
   return [`its step ${giver.address} waits for this step`, hint];
 }
 
-/** Linking can't see that two steps want the same thing, if one names it by a step and the other by its id. */
+/**
+ * The steps that want the same thing as an earlier step. Linking misses that if one names it by a step, and the other
+ * by its id.
+ */
 function rivalsAmong(takers: readonly StepRun[]) {
   const wishes = takers.flatMap((taker) => taker.wanted.map(({ what }) => ({ taker, what })));
   return [...groupBy(wishes, ({ what }) => what).values()].flatMap(([first, ...others]) =>

@@ -29,7 +29,10 @@ export function findFormerResource(context: PlanContext, run: StepRun): Owned | 
   return run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
 }
 
-/** Shows old → new. It follows the step's other diagnostics, because scripts take the first for the step's trouble. */
+/**
+ * The note "old → new" for a step that now means another resource. It comes after the step's other diagnostics, because
+ * scripts take the first for the step's trouble.
+ */
 export function formerResourceNote({ former, urn }: PlannedStep): readonly Diagnostic[] {
   if (former === null) return [];
   const detail = sentence`${mention(former.urn)} \u2192 ${urn === null ? 'one that the apply names' : mention(urn)}`;

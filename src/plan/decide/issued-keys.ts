@@ -110,7 +110,10 @@ function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
   return [diagnostic('NOT_OURS', detail, { hint })];
 }
 
-/** It can't be adopted: a step that stores its key's secret never takes a key that exists. */
+/**
+ * The hint for an old key that the stack only found. It can't be adopted: a step that stores its key's secret never
+ * takes a key that exists.
+ */
 function leaveFoundKey({ urn }: Owned) {
   return advice`Stop managing the old key: \`${infra('forget', urn)}\`. The step then makes a key of its own. Delete the old one yourself, once nothing uses it.`;
 }

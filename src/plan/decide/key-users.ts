@@ -103,7 +103,10 @@ function usersOf(declared: ReadonlyMap<string, PreparedStep>, keys: readonly str
   return { keySources, users: [...users] };
 }
 
-/** `isNew`: this run makes the new key, so no user can have it yet. */
+/**
+ * Finds the users of the `keys`: those that this run updates, which the old key's delete waits for, and those that may
+ * still lag behind. `isNew`: this run makes the new key, so no user can have it yet.
+ */
 async function findUsers(context: PlanContext, keys: readonly PreparedStep[], isNew: boolean): Promise<KeyUsers> {
   const { prepared, ownership, marks } = context;
   const resources = new StepResources(ownership, prepared.declared);

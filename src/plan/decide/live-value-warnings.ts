@@ -26,7 +26,10 @@ function isAboutIdentity({ source }: Diagnostic, { item }: StepRun): boolean {
   );
 }
 
-/** A warning about an object or a list may depend on the fields beside it. */
+/**
+ * Whether the warning is about a single value that the update leaves alone. One about an object or a list never is,
+ * because it may depend on the fields beside it.
+ */
 function isAboutKeptValue({ inPlaybook }: Diagnostic, { item, diff, live }: StepRun): boolean {
   const path = inPlaybook?.path ?? [];
   const [root, ...keys] = path.map(String);

@@ -35,6 +35,7 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   return run;
 }
 
+/** Warns of dangerous changes in the step's undeclared fields. Under `--revert`, plans the step again to undo them. */
 async function withUndeclaredDrift(context: PlanContext, plain: StepRun): Promise<StepRun> {
   const [drift, reverts] = [undeclaredDriftOf(context, plain), wantsRevert(context, plain)];
   const run = drift !== null && reverts ? await planRevert(context, plain, drift) : plain;
@@ -44,8 +45,8 @@ async function withUndeclaredDrift(context: PlanContext, plain: StepRun): Promis
 }
 
 /**
- * If the step was edited after an interrupted write that did succeed, it is planned again with that write's facts. The
- * plan would otherwise miss the fields that the edit removed.
+ * Plans the step, ordinarily once. If it was edited after an interrupted write that did succeed, it is planned again
+ * with that write's facts. The plan would otherwise miss the fields that the edit removed.
  */
 async function planPastInterruption(context: PlanContext, item: PreparedStep): Promise<StepRun> {
   const run = await planOnce(context, item, context.settledBefore?.get(item.step.address) ?? null);

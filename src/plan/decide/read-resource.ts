@@ -154,7 +154,7 @@ async function observeTarget(
   return { kind: 'observed', evidence: { seen: run.observation, finding, ...trace }, session, target };
 }
 
-/** Compares the resource once more if its update would revoke access that another step declares. */
+/** Reads the resource. If its update would revoke access that another step declares, compares again with that kept. */
 async function observeSparing(context: PlanContext, run: StepRun, session: ReadSession, target: Target) {
   const observed = await session.observe(target);
   if (run.kind === 'ensure' && observed.kind === 'present' && droppedFromList(run, observed).length > 0)
@@ -202,6 +202,7 @@ export type TargetContext = Pick<
   'ports' | 'prepared' | 'ownership' | 'openIntents' | 'readsAlone' | 'peers'
 >;
 
+/** Everything that the provider needs to read the step's resource, from the step, the log and the run. */
 export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean): Target {
   const { prepared, ownership, openIntents, readsAlone, peers } = context;
   const hasFormerName = run.item.declaration.options['was'] !== undefined;
@@ -265,6 +266,7 @@ function declaredUrns({ prepared }: TargetContext, stack: string): readonly stri
   return own.flatMap(({ declaration }) => declaration.urn ?? []);
 }
 
+/** Whether infra's create has sent the step's empty values, which a response may omit. `exec` does not track them. */
 function emptyValuesOf({ prepared }: TargetContext, run: DeclaredStep, owned: Owned | null): Target['emptyValues'] {
   if (prepared.verb === 'exec') return 'untracked';
   if (!isConverging(prepared) || run.kind !== 'ensure' || run.item.reconcile === 'adopt') return undefined;

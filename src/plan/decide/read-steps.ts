@@ -59,6 +59,7 @@ export function dropUnrelatedSources(run: StepRun): void {
 
 const isUpdate = ({ change }: StepRun) => change === 'update' || change === 'move';
 
+/** How far a dependency's write can change the read step's result. Only an update may leave it alone. */
 function overlapOf({ item, desired }: StepRun, write: StepRun): Overlap {
   const { step, catalogue, declaration } = item;
   if (!isUpdate(write) || step.hasOlderReferences || write.item.step.provider !== step.provider) return 'some';
@@ -73,7 +74,7 @@ function overlapOf({ item, desired }: StepRun, write: StepRun): Overlap {
   return catalogue.results.overlapOf({ declaration, desired }, update);
 }
 
-/** The values that the update of a resource leaves alone are known for a read of that resource too. */
+/** Looks up the values that an update leaves alone. They are known for a read of that resource too. */
 function stableIn({ data, stable }: StepResult): NonNullable<StepResult['stable']> {
   return (keys) => (keys.length === 0 ? undefined : (memberAt(data, ['resource', ...keys]) ?? stable?.(keys)));
 }

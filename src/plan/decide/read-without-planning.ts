@@ -139,7 +139,7 @@ export class LiveSteps {
     return { urn: recorded ?? logged.urn, owned: recorded === null ? null : ownership.entryOf(recorded), why };
   });
 
-  /** False if the step refers only to the ids of resources that the log would have if they existed. */
+  /** Whether only the cloud can tell the step's resource. False if it refers only to ids that the log would have. */
   #needsCloud({ declaration: { desired, lookups } }: PreparedStep): boolean {
     const isInLog = ({ address, path, tailOf = path }: Reference) => {
       const other = this.#request.prepared.declared.get(address);

@@ -30,6 +30,7 @@ const REFUSED = "As it is, it can't be replaced.";
 
 const asksForOffer = ({ replacement }: Diagnostic) => replacement?.lead !== undefined;
 
+/** Adds the offer of a replacement to the hint of the step's first diagnostic that asks for one. */
 export async function offerReplacement(context: PlanContext, run: StepRun): Promise<void> {
   if (run.live === null || !isReplaceable(run.item)) return;
   if (run.change === 'update')
@@ -56,6 +57,7 @@ interface Ways {
   readonly sort: 'complete' | 'bare' | 'instead';
 }
 
+/** The diagnostic's hint with the offer of a replacement. If that would be refused, with the ways past the refusals. */
 function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint {
   const own = found.hint ?? '';
   const noun = run.item.spec.words?.noun ?? 'resource';
@@ -75,7 +77,7 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
   return joinHints([own, offerAfter(own, run, found.replacement?.lead), ...downtime], ' ');
 }
 
-/** A pipeline passes no flag, so an edit comes before it. */
+/** The offer of a replacement after the hint `own`. An edit comes before the flag, which a pipeline can't pass. */
 function offerAfter(own: Hint, run: StepRun, lead = 'Or'): Hint {
   const { item, desired } = run;
   const isPlain = own === KEEP_LIVE_VALUE;
@@ -108,7 +110,10 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Way
   return { hints: distinctHints(ways.filter((way) => way !== null)), sort: isComplete ? 'complete' : 'bare' };
 }
 
-/** Plans the step as `--replace` would, apart from the plan. A read that a recording lacks says nothing. */
+/**
+ * The errors that the step would have under `--replace`, from a trial apart from the plan. A read that a recording
+ * lacks does not count.
+ */
 async function errorsOfTrial(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
   const trial = new StepRun(run.item, run.ownership);
   trial.settlement = run.settlement;

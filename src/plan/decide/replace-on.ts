@@ -26,6 +26,7 @@ export function replaceOnEdit(run: StepRun): PlainEdit | null {
   return edited.length === 0 ? null : replaceOnFields([...(item.step.replaceOn ?? []), ...edited]);
 }
 
+/** Those of the `paths` that the playbook has edited since the last apply, and whose edit the resource lacks. */
 function editedAmong(paths: readonly string[], run: StepRun, live: PresentObservation): readonly string[] {
   const applied = lastPlaybookValues(run);
   if (applied === null) return [];
@@ -66,8 +67,8 @@ function overlap(one: InputEdit, other: InputEdit): boolean {
 }
 
 /**
- * False if the playbook only catches up with the cloud, or spells a value in another way. `fromLive` are the edits that
- * lead from the live values to the declared ones.
+ * Whether the live resource lacks the edit. It does not if the playbook only catches up with the cloud, or spells a
+ * value in another way. `fromLive` are the edits that lead from the live values to the declared ones.
  */
 function isLacking(
   { item, owned }: StepRun,

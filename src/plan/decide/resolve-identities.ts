@@ -55,8 +55,9 @@ export async function withEarlyReads(
 }
 
 /**
- * The steps that `--target` leaves out are resolved too, because a prune must know which resources they declare. A
- * lookup or read that fails leaves the step as it is; the planner then repeats it and reports the error.
+ * Looks up names and sends identifying reads, and links the steps again, until nothing more is learned. It includes the
+ * steps that `--target` leaves out, because a prune must know their resources. A lookup or read that fails leaves the
+ * step as it is; the planner then repeats it and reports the error.
  */
 async function resolve(resolving: Resolving, prepared: Prepared): Promise<Prepared> {
   const { playbook, options, verb } = prepared;
@@ -126,6 +127,7 @@ function identifyingReads(item: PreparedStep, { declared }: Prepared): readonly 
   return mayWait ? reads.map((one) => one.step.address) : [];
 }
 
+/** The step with the read steps' results filled into its input. Unchanged if a template fails on them. */
 function withAnswers(step: Step, answers: ReadonlyMap<string, StepResult>): Step {
   const { inputWithReferences: _, earlyReads, ...rest } = step;
   const resolve = (value: Value) => resolveReferences(step, value, (address) => answers.get(address)) as ValueObject;

@@ -16,7 +16,7 @@ import { StepRun } from '../step-run.ts';
 import { planStep } from './plan-step.ts';
 import type { UndeclaredDrift } from './undeclared-drift.ts';
 
-/** A plan has the dependencies of its targets too, but only the targets are reverted. */
+/** Whether `--revert` applies to the step. With `--target`, it spares the targets' dependencies. */
 export function wantsRevert({ prepared: { options } }: PlanContext, { item }: StepRun): boolean {
   const { revert, targets } = options;
   return revert === true && (targets.length === 0 || targets.some((word) => isNamed(item, word)));
@@ -37,7 +37,7 @@ export async function planRevert(context: PlanContext, plain: StepRun, drift: Un
   return run;
 }
 
-/** For a resource that an early release applied: the dangerous values of which `drift` warns. */
+/** Warns of dangerous undeclared values that can't be reverted, because an early release logged no baseline. */
 export function withoutBaseline(run: StepRun): readonly Diagnostic[] {
   const entry = run.kind === 'ensure' ? ownEntry(run) : null;
   if (entry === null || entry.memory?.baseline !== undefined || run.live?.undeclared === undefined) return [];
@@ -120,6 +120,7 @@ function differencesIn({ diff, live }: StepRun) {
   return differencesOf({ diff, leaves: live?.change.leaves });
 }
 
+/** The step as if it also declared the former values. */
 function withReversals({ plain, drift, known }: Reverting, reversals: readonly Reversal[]): PreparedStep {
   const { item } = plain;
   const desired = reversals.reduce(
@@ -155,6 +156,7 @@ function notReverted({ paths, why }: Irreversible, hint = BY_HAND): Diagnostic {
   return diagnostic('NOT_REVERTED', `${shortList(paths)}: ${why}`, { hint });
 }
 
+/** The warning for a field whose former value the log lacks, so that the user must declare it. */
 function toDeclare({ path, value, remembered }: ReturnType<typeof undoOfChanges>['unknown'][number]): Diagnostic {
   const hint =
     remembered === 'matched fingerprint'

@@ -44,7 +44,7 @@ export function improveHints(run: Deciding, hintFor: (found: Diagnostic) => Hint
   });
 }
 
-/** `reword` must keep each code and severity. */
+/** Passes each of the step's diagnostics through `reword`, which must keep its code and severity. */
 export function rewordDiagnostics(run: Deciding, reword: (found: Diagnostic) => Diagnostic): void {
   const improved = onceWeakly(reword);
   const { decision } = run;

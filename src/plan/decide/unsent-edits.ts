@@ -177,6 +177,7 @@ function unchangedProtection(run: PlannedStep, entry: Owned | null): Diagnostic[
   return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, severity: mayBeInherited ? 'note' : 'warning' })];
 }
 
+/** Warns that the logged `protect: false` lasts, although the held step no longer has it. */
 function lastingOptOut(run: PlannedStep): Diagnostic {
   const detail = 'The step has no "protect", but the log has protect: false. That lasts while the step is held.';
   const severity = protectionOfStep(run).hasDefault ? 'warning' : 'note';

@@ -77,6 +77,7 @@ export interface DeclaredAccess {
   isToBeRemoved(grant: Named): boolean;
 }
 
+/** Indexes the steps within `reach` that give access, so that a caller can ask who declares a grant. */
 export async function declaredAccess(request: AccessRequest, reach: Reach): Promise<DeclaredAccess> {
   const { prepared, ownership } = request;
   const { playbook, options, target } = prepared;
@@ -121,6 +122,7 @@ export async function declaredAccess(request: AccessRequest, reach: Reach): Prom
   };
 }
 
+/** Returns a function that lists the steps and list entries whose unknown values may turn out to declare a grant. */
 function lateMatcher(late: readonly LateGrant[], entries: readonly LateEntry[]) {
   const lateMembers = late.filter(isMembership);
   const lateByRole = groupBy(
@@ -148,7 +150,10 @@ function appliedAs(ownership: Ownership, entry: LateEntry): readonly string[] {
     .map(({ urn }) => urn);
 }
 
-/** `listed` are the declarers of other stacks than the run's. `claims` are those on grants and memberships. */
+/**
+ * Indexes the steps by the URNs of the grants that they declare, and sets aside those whose URN is not known. `listed`
+ * are the declarers of other stacks than the run's. `claims` are those on grants and memberships.
+ */
 function indexSteps(
   ownership: Ownership,
   givers: readonly Giver[],
@@ -191,7 +196,7 @@ function indexSteps(
   return { byKey, byLog, unapplied, holders };
 }
 
-/** The run resolves the values of its own steps. */
+/** The steps that give access, each with its values. Only those of the run's own steps are resolved further. */
 function withValues(
   { prepared, resolve }: AccessRequest,
   declarers: readonly LinkedDeclarer[],

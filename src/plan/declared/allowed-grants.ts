@@ -46,6 +46,7 @@ export async function declaredGrants(request: GrantsRequest, reach: Reach): Prom
   };
 }
 
+/** All that the provider must know of the playbooks and the log to survey a policy. */
 function policyQuery({ prepared, ownership, now }: GrantsRequest, { steps, holders }: DeclaredAccess): PolicyQuery {
   const { playbook, options } = prepared;
   const owned = [...ownership.model.owned.values()];

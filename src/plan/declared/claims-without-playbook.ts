@@ -95,7 +95,7 @@ async function hintToList({ listings }: StackPorts, stack: string, playbook: str
 }
 
 /**
- * Whether the playbook of this name is a former self of one of the run's, which then has one of its steps with the same
+ * Whether `name` is the former name of one of the run's playbooks, which then has one of its steps with the same
  * resource. A project or an API proves nothing, because repositories share those. Nor does the example of `init`.
  */
 function wasRenamed(name: string | null, claims: readonly Owned[], ownership: Ownership, given: Declarations): boolean {

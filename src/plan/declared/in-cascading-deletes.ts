@@ -50,7 +50,7 @@ function mayBeTakenAlong(ownership: Ownership, { spec }: PreparedStep): boolean 
   return ownership.hasTrait(spec, 'losesData') || ownership.hasTrait(spec, 'holdsData');
 }
 
-/** The same edit may remove a machine's step, and give its disk a first one. */
+/** Reads the cloud id of a step that the log lacks, such as the first step of a removed machine's disk. */
 async function liveIdOf(context: Planning, { step }: PreparedStep): Promise<string | null> {
   const { seen } = await readAsDeclared(context, step.address);
   return seen.kind === 'present' ? seen.id : null;

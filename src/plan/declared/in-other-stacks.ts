@@ -78,7 +78,10 @@ export async function declaredByListedStacks(
   return { kept, unbuilt, diagnostics: warnings.filter((warning) => warning !== null) };
 }
 
-/** Without its files, a loop is known only by its name. A stack that still has the step prunes its own objects. */
+/**
+ * The uploaded objects that may have moved to one of the `loops` of another stack, whose files could not be listed:
+ * their step has its name, and has left their own stack.
+ */
 function movedToLoops(uploads: readonly Owned[], loops: readonly string[], declared: ReadonlyMap<string, LinkedStep>) {
   if (uploads.length === 0) return [];
   const remaining = new Set(
@@ -120,7 +123,7 @@ export async function listedDeclarers(run: PruningRun) {
   };
 }
 
-/** Each run has a port of its own. */
+/** The loaded stacks of a run, cached by its port. */
 const loadedBy = onceWeakly((_port: object) => new Map<string, ReturnType<typeof loadOthers>>());
 
 function othersOf(run: PruningRun): ReturnType<typeof loadOthers> {
@@ -137,6 +140,7 @@ async function loadOthers(run: PruningRun) {
   return listed.map((stack) => ({ name: stack.name, ...linkStack(run, stack) }));
 }
 
+/** Links the steps of another listed stack, so that it can be asked what it declares. Sends no request. */
 function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack) {
   const emulator = target === 'emulator';
   const isAtTarget = ({ step }: LinkedStep) =>
@@ -170,6 +174,7 @@ function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack
   return { parts, declarers, warning: whyIncomplete({ ...listed, errors }), unlisted, unlistedLoops };
 }
 
+/** A warning if some declarations of the stack are unknown: a playbook does not load, or waits for an output. */
 function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagnostic | null {
   const stack = `Stack ${JSON.stringify(name)}`;
   const risk = 'A resource that it declares there and has not applied yet may be deleted.';
@@ -184,7 +189,7 @@ function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagn
   return diagnostic('NEEDS_UNKNOWN', detail, { hint });
 }
 
-/** A job builds only the folders of its own stacks, so another stack's uploads may not be known. */
+/** A warning if another stack loops over files that could not be listed. A job builds only its own stacks' folders. */
 function unlistedWarning(name: string, [loop]: readonly string[]): Diagnostic | null {
   if (loop === undefined) return null;
   const detail = `The step ${loop} of stack ${JSON.stringify(name)} loops over a fileset whose folder could not be listed. An object that it declares and has not applied yet may be deleted.`;

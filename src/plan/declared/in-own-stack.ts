@@ -57,7 +57,10 @@ export class StackDeclarations {
     return new Declarations(this.#ownership, this.#ports).add(playbooks.flatMap(playbooksIn), linked, run);
   });
 
-  /** A blocked step's hint deletes the resource in its way by `--target URN`, so that step must not keep it then. */
+  /**
+   * The addresses of the steps that count as planned: ordinarily the selected ones. Under `--target URN` all do, so
+   * that a blocked step does not keep the resource that its hint says to delete.
+   */
   #planned(): ReadonlySet<string> {
     const { playbooks, steps, options } = this.#run;
     const isByUrn = options.targets.some((word) => this.#ownership.entryOf(word) !== null);

@@ -41,13 +41,19 @@ function isHandedOver(context: Planning, run: DecidedStep, claim: Owned): boolea
   return isConverging(context.prepared) && isPruning(context.prepared, claim) && hasLeftSelectedStack(context, claim);
 }
 
-/** A stack that has a claim already shares the resource, and the other stack's prune gives its own claim up. */
+/**
+ * Whether a claim may move to the step's stack. Not to an ephemeral one, nor to one that has a claim already: that
+ * shares the resource, and the other stack's prune gives its own claim up.
+ */
 function mayMoveTo(run: DecidedStep): boolean {
   const claims = entriesOfStep(run).flatMap(claimsOn);
   return !isInEphemeralStack(run) && !claims.some(({ stack }) => stack === run.stack);
 }
 
-/** A playbook that the run has not loaded may still declare the resource. */
+/**
+ * Whether the claim's stack is in this run, and no longer declares the resource. False if the run has not loaded the
+ * claim's playbook, which may still declare it.
+ */
 function hasLeftSelectedStack(context: Planning, claim: Owned): boolean {
   const { playbook } = context.prepared;
   if (playbook.selectedStacks?.has(claim.stack) !== true) return false;
@@ -67,8 +73,8 @@ async function hasLeftItsStack(context: Planning, claim: Owned): Promise<boolean
 }
 
 /**
- * A provider that marks resources with their stack refuses another stack's resource. If the blocked step has moved here,
- * this is the same step with the permission to mark the resource anew. Otherwise null.
+ * For a step that has moved here, and is blocked because its resource has the old stack's labels: the same step, with
+ * the permission to label the resource anew. Otherwise null.
  */
 export async function remarking(context: Planning, run: StepRun): Promise<PreparedStep | null> {
   const { item, observation: seen, ownership } = run;
@@ -112,7 +118,7 @@ interface AwaitedOffer {
   readonly warning: Diagnostic;
 }
 
-/** A provider that marks resources with their stack creates nothing in one that still has the old stack's marks. */
+/** The errors for a create inside a resource whose move is held, and which so still has the old stack's labels. */
 export function whyBeforeMove({ held, item, dependencies }: StepRun): readonly Diagnostic[] {
   if (held !== null) return [];
   return dependencies.flatMap((other) => {

@@ -90,7 +90,7 @@ export function leaveTogether(ownership: Ownership, claims: readonly Owned[]) {
   return { ownership: new Ownership(ownership.catalogues, { ...ownership.model, owned }), leaving };
 }
 
-/** A step that gives up its stack's claim also gives up those that leave with it. */
+/** If the step gives up its stack's claim, adds the claims that other selected stacks give up with it. */
 export function releasingAll(item: PreparedStep, ownership: Ownership, leaving: LeavingClaims): PreparedStep {
   const { verdict, declaration, stack } = item;
   const others = leaving.get(ownership.keyOf(declaration.urn ?? ''))?.filter((claim) => claim.stack !== stack) ?? [];

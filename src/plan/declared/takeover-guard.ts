@@ -33,6 +33,7 @@ export async function judgeByOtherPlaybooks(context: StackRun, run: DecidedStep)
   return [...renames.flat(), ...(run.takenClaims.length === 0 ? [] : await judgeTakeOver(context, run))];
 }
 
+/** The resources that the step would give another name or another URN. Ordinarily none. */
 function renamedBy(run: DecidedStep): readonly Renamed[] {
   const { catalogue, declaration, spec } = run.item;
   const formerClaims = () => entriesOfStep(run).filter(({ urn, stack }) => urn !== run.urn && stack === run.stack);
@@ -59,6 +60,7 @@ function valuesBefore({ desired, diff }: DecidedStep): JsonObject {
   return { ...displayObject(desired), ...Object.fromEntries(live) };
 }
 
+/** Refuses a rename if another playbook of the stack declares the resource, or may. Warns if one applied it last. */
 async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed): Promise<readonly Diagnostic[]> {
   const stack = stackOf(context);
   const hasOwnAddress = ({ urn }: Declarer) => renamed.isByAddress && urn !== null && urn !== renamed.urn;
@@ -106,6 +108,7 @@ function agree(theirs: LinkedStep, ours: LinkedStep): boolean {
   return jsonEquals(wish(theirs), wish(ours));
 }
 
+/** Refuses a take-over if another playbook of this stack declares the resource. Warns if its old stack still does. */
 async function judgeTakeOver(context: StackRun, run: DecidedStep): Promise<readonly Diagnostic[]> {
   const stack = stackOf(context);
   const ensurersOf = await stack.ensurers();

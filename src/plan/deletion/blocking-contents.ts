@@ -78,6 +78,7 @@ function kindOfOccupant({ item: { spec } }: StepRun, { resourceType = spec.resou
   return { provider: spec.provider, resourceType };
 }
 
+/** Whether the write of `other` deletes the occupant, or ends its use of the resource that `run` deletes. */
 function removesOccupant(other: StepRun, run: StepRun, { relation }: Occupant): boolean {
   if (!hasPendingWrite(other)) return false;
   if (other.kind === 'delete') return true;

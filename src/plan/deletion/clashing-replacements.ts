@@ -54,7 +54,7 @@ function liveState(run: StepRun): readonly Leaving[] {
   return [stateOf(run, [fields, withLive(fields, live.resource)])];
 }
 
-/** The step's own write is what ends this state. */
+/** The step's resource with these values, as something that a new resource may clash with until the step's write. */
 function stateOf(run: StepRun, spellings: Leaving['spellings']): Leaving {
   return { urn: run.urn ?? run.address, resourceType: run.item.spec.resourceType, spellings, deletion: run };
 }

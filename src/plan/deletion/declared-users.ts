@@ -91,6 +91,7 @@ interface PresentState {
   readonly lag: Phrase | null;
 }
 
+/** The resource in its present state, if that outlasts the apply: its update lags, or it pins an earlier revision. */
 function asItIsNow(
   context: Planning,
   item: PreparedStep,
@@ -118,7 +119,10 @@ function staysOutdated(run: StepRun, owned: Owned | null): boolean {
   return !isKnown(desired) || isOutdated(item, desired, owned, observation);
 }
 
-/** An earlier apply of this plan ran out of time. The removals wait for the roll-out again, and are not held. */
+/**
+ * Whether the step waits again for a roll-out that an earlier apply of this plan began. The removals then wait too, and
+ * are not held.
+ */
 export function resumesRollout({ alreadyWritten }: Planning, { address, change, live, item }: StepRun): boolean {
   const isRolling = change === 'none' && live?.readiness?.kind === 'in_progress' && rollsOutToMachines(item);
   return isRolling && alreadyWritten?.has(address) === true;

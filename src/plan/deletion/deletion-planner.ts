@@ -42,7 +42,10 @@ export interface DeletionPlan {
   staysPublic(catalogues: Catalogues, context: Advising): readonly Diagnostic[];
 }
 
-/** `read` is asked for the candidates that would be kept, because a resource that is gone keeps nothing. */
+/**
+ * Decides for each candidate whether it is deleted, goes with its container, is kept or is released. `read` is asked
+ * for those that would be kept, because a resource that is gone keeps nothing.
+ */
 export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promise<DeletionPlan> {
   const { declared = [], updated } = deletion.staying ?? {};
   const updates = declared.filter(({ urn }) => updated?.has(urn));

@@ -13,7 +13,7 @@ import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { type Prepared, withoutSteps } from '../prepare/prepare.ts';
 
-/** `prepared` has the delete steps of a destroy. Those of any other command stay as they are. */
+/** In a destroy, blocks the stacks that another one still needs, and skips steps that can't name their resource. */
 export function destroyWithNeeds(prepared: Prepared, planning: Planning): Prepared {
   return prepared.verb === 'destroy' ? blockNeededStacks(withoutUnnamed(prepared), planning) : prepared;
 }
@@ -90,7 +90,7 @@ function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
   return { ...prepared, steps, diagnostics };
 }
 
-/** `own` are the stacks of the run. */
+/** The error for destroying a stack that the stacks `users` still need, if any. `own` are those of the run. */
 function whyNeeded(stack: string, users: readonly string[], own: ReadonlySet<string | null>): Diagnostic | null {
   const [first] = users;
   if (first === undefined) return null;

@@ -107,8 +107,9 @@ export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void 
 }
 
 /**
- * For example, a folder that has the wanted name no longer blocks the step if an earlier step, which is not held,
- * deletes or renames that folder. If the step merely ran after an obstacle's step, it now depends on that step's success.
+ * The obstacles that no `earlier` step removes. For example, a folder that has the wanted name no longer blocks the
+ * step if an earlier step, which is not held, deletes or renames it. If the step merely ran after an obstacle's step,
+ * it now depends on that step's success.
  */
 function remainingObstacles(run: StepRun, obstacles: readonly Diagnostic[], earlier: readonly StepRun[]) {
   const byId = groupBy(earlier, ({ liveId }) => liveId);

@@ -10,7 +10,7 @@ import type { Planning } from '../context.ts';
 import { stackOf } from '../declared/in-own-stack.ts';
 import { mayBeOf } from '../declared/in-playbook.ts';
 
-/** For each of the `pruned` resources, the parent from whose guard an entry would free it. */
+/** For each pruned database or table, the parent from whose deletion protection `unprotect` would free it. */
 export async function guardedParentsOf(
   context: Planning,
   pruned: readonly Deleted[],
@@ -24,7 +24,7 @@ export async function guardedParentsOf(
   return parents;
 }
 
-/** Undefined unless the stack still declares the parent, and the guard is all the protection that somebody gave it. */
+/** The resource's parent, if the stack still declares it, and only the cloud's own protection is set on it. */
 async function declaredParentWithGuard(context: Planning, inner: Owned, live: LiveResources) {
   const { ownership } = context;
   const parent = enclosing(ownership, inner)
@@ -41,7 +41,10 @@ async function declaredParentWithGuard(context: Planning, inner: Owned, live: Li
   return steps.length > 0 && steps.every(({ step }) => step.protect !== true) ? parent : undefined;
 }
 
-/** A resource that inherits its parent's guard in the cloud may have turned it off for itself. */
+/**
+ * Whether the cloud would delete the resource despite its parent's protection. One that inherits that protection must
+ * have turned it off for itself.
+ */
 async function cloudAllowsDelete({ ownership, sessionOf }: Planning, deleted: Deleted): Promise<boolean> {
   if (!ownership.hasTrait(deleted.owned, 'inheritsGuard')) return true;
   return !(await assessDeleteOf(ownership, deleted, sessionOf)).obstacles.some(isError);

@@ -80,7 +80,10 @@ interface HeldDelete {
   readonly warning: Diagnostic;
 }
 
-/** A delete step needs no claim. Its resource is judged as if the stack had one, and by its live values alone. */
+/**
+ * The delete step's resource as a log entry of its stack, without values. The rules of deletion take entries, and a
+ * delete step needs no claim.
+ */
 export function asClaimed({ item: { spec, playbook }, urn, stack, address, liveId }: StepRun): Owned {
   const { provider, service, resourceType } = spec;
   const claim = { stack, playbook, step: address, origin: null, began: 'changed', credential: null } as const;

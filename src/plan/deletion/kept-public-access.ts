@@ -39,7 +39,7 @@ export function whatStaysPublic(
   );
 }
 
-/** It advises a delete step, because that removes a grant for whatever reason the other ways keep it. */
+/** Warns of a public grant that stays. The hint has a delete step, which removes it whatever else keeps it. */
 function openByGrant(catalogues: Catalogues, context: Advising, owned: Owned): readonly Diagnostic[] {
   const { provider, resourceType, urn, lastDesired, stack } = owned;
   return publicGrantsIn(catalogues, owned).map(({ member, role, resource }) => {

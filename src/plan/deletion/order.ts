@@ -17,7 +17,7 @@ interface Going {
   readonly isDeclared: boolean;
 }
 
-/** Returns the same steps in the same sequence, with the dependencies that they lacked. */
+/** Adds to the delete steps the dependencies that the log asks for. Their sequence stays as it is. */
 export function orderDeletes(steps: readonly PreparedStep[], deletion: Related): readonly PreparedStep[] {
   const order = new LogOrder(steps, deletion);
   // The digest of a destroy covers only the order that its playbook states. Other ways have none but the log's.

@@ -160,7 +160,7 @@ function asDeclaredAndRead({ item, urn, address, desired, live }: StepRun): User
   return { ...item.spec, urn: urn ?? address, lastDesired: displayObject(desired), live: live?.resource };
 }
 
-/** A step that only reports delays no removal, so the resource that it declared before goes with a warning. */
+/** Warns on each prune whose successor is held and not ready. A held step delays no removal. */
 export function warnOfUnreadySuccessors(runs: readonly StepRun[]): void {
   const passedOver = runs.filter((run) => run.kind === 'ensure' && !mustSucceed(run) && isUnready(run));
   const successors = new Map(passedOver.map((run) => [fullStepName(run.item), run]));
@@ -172,7 +172,7 @@ export function warnOfUnreadySuccessors(runs: readonly StepRun[]): void {
   }
 }
 
-/** Makes the hint of a removal that a `broken` step holds: one way past that step for a person, and one for a pipeline. */
+/** Returns a function that words the hint of a removal which a `broken` step holds, for a person and for a pipeline. */
 export function waysPast({ options }: Prepared, runs: readonly StepRun[]): (removal: StepRun, broken: StepRun) => Hint {
   const together = lazily(() => prunedTogether(runs));
   const alone = (run: StepRun) =>

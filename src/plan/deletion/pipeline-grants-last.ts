@@ -33,8 +33,8 @@ export function awaitDeletesInScope({ ownership, prepared }: Planning, graph: St
 }
 
 /**
- * The addresses of the removals by authoritative steps that all prunes wait for, so that revocations come first.
- * The prunes can't wait for a grant that they may need. A run does not act as an account that it deletes.
+ * The addresses of the authoritative steps' removals that go before all prunes. A grant that the run may be using is
+ * left out, unless its account is pruned too: a run does not act as an account that it deletes.
  */
 export function revokedFirst(context: Planning, writes: readonly StepRun[]): readonly string[] {
   const removals = writes.filter(({ item }) => isByAuthority(item));
@@ -48,7 +48,10 @@ export function revokedFirst(context: Planning, writes: readonly StepRun[]): rea
   return removals.filter(goesFirst).map(({ address }) => address);
 }
 
-/** In a destroy nobody leaves, so there a person's grant waits too, unless the caller is known to be somebody else. */
+/**
+ * Whether the step removes a grant that the run itself may be using. In a destroy that includes a person's grant,
+ * unless the caller is known to be somebody else.
+ */
 function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
   const { item, provider } = run;
   if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;

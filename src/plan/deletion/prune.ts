@@ -277,7 +277,10 @@ function withWayToKnow(
   return { ...reason, hint: wayToKnow(prepared, owned.stack, heir.step) };
 }
 
-/** A grant that has moved into a list stays. The stack gives up its claim once the list answers for the grant. */
+/**
+ * The verdict for a grant that has moved into a resource's access list: it stays, and the stack gives up its claim once
+ * the list answers for it. Null for any other resource.
+ */
 function releaseTo(heir: Heir | undefined, context: Planning, { owned, item }: Pick<Removal, 'owned' | 'item'>) {
   if (heir === undefined || !hasMovedToList(heir) || item.held !== null) return null;
   const claims = answersFor(context, heir.step, owned) ? underEachUrn(context.ownership, owned) : [];
@@ -345,7 +348,7 @@ function wayWithFound({ playbook, options }: Prepared): NonNullable<Deletion['fo
   return playbook.isFromLog && options.reconcile !== 'report' ? 'release' : 'keep';
 }
 
-/** A held step changes nothing, so it gives up no claim either. */
+/** Turns `release` into `keep` for a held step, which changes nothing, and so gives up no claim either. */
 function heldToKeep(outcome: Outcome, item: PreparedStep): Outcome {
   if (outcome.kind !== 'release' || item.held === null) return outcome;
   return { kind: 'keep', reason: { kind: 'shared', why: outcome.why } };
@@ -518,7 +521,7 @@ function withStatedOrder(going: readonly PreparedStep[], planned: readonly StepR
   });
 }
 
-/** An account's key waits for no phase, so it waits for the keys that its former step creates in its place. */
+/** Makes the delete of an account's key wait for the keys that its former step creates. It waits for no phase. */
 function afterNewKeys(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
   const byStep = groupBy(creates, (run) => fullStepName(run.item));

@@ -53,7 +53,7 @@ export function stepsFreedByPrunes(graph: StepGraph): readonly PreparedStep[] {
     });
 }
 
-/** The passes that judge other steps against each other have run already. */
+/** Whether the step may be planned again, although the passes that compare steps have run: only a plain delete step. */
 function mayBePlannedLate({ kind, item }: StepRun): boolean {
   return kind === 'delete' && !item.isPruned && !item.spec.isGrant;
 }

@@ -153,7 +153,7 @@ export function endOfRollout(why: Phrase): string | null {
   return mentions(why, 'update_unfinished') ? 'Wait until that roll-out has ended.' : null;
 }
 
-/** The cloud names the users that block a delete. If another stack owns one, the hint gets that stack's command. */
+/** If another stack's resource blocks the delete, gives the error a hint with that stack's command. */
 export function adviseOnBlockingUsers(context: Planning, run: StepRun): void {
   if (run.kind !== 'delete' || run.change !== 'blocked') return;
   improveHints(run, (found) => {
@@ -285,7 +285,7 @@ function lossOf(run: StepRun, sort: UseSort): Loss {
   return sort === 'access' && isAccess(run) ? 'access' : 'use';
 }
 
-/** For a part of a resource that a user names. */
+/** Whether the step's resource, which is known to be a part of another, is a version of a key. */
 function isKeyVersion(run: StepRun): boolean {
   return run.ownership.hasTrait(run.item.spec, 'hasFirmProtection');
 }
@@ -294,6 +294,7 @@ function isDeleteStep({ prepared }: Planning, { kind, item }: StepRun): boolean 
   return kind === 'delete' && !item.isPruned && isConverging(prepared);
 }
 
+/** The removals by which a remaining resource loses something that it uses, each with the sort of use. */
 function lostBy(context: Planning, removals: PlannedRemovals, keeper: Keeper, furtherSorts: readonly UseSort[]) {
   const { ownership } = context;
   const { graph } = removals;

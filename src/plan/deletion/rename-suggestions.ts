@@ -63,7 +63,7 @@ export function mayBeRenamed(run: Run, owned: Owned): boolean {
   return hasStep(run.prepared, owned) || renamedStepOf(run, owned) !== undefined;
 }
 
-/** The edit with which that step declares `owned` again. Null if no step may have been meant for it. */
+/** How the step that may be meant for the undeclared `owned` can declare it again. Null without such a step. */
 export function wayToKeep(run: Run & Advising, owned: Owned): Hint | null {
   const renamed = renamedStepOf(run, owned);
   if (renamed !== undefined)
@@ -114,7 +114,10 @@ function hasSuccessor({ prepared }: Run, owned: Owned): boolean {
   return isRenamed && editedImmutables(item, owned).length > 0;
 }
 
-/** An edit of the step as a whole. Empty if the step, or its use, takes its name from the stack's own file. */
+/**
+ * The place of an edit that takes the step's change back, to say which stacks that reaches. Empty if the step, or its
+ * use, takes its name from the stack's own file.
+ */
 function placeUndo(run: Advising, item: PreparedStep) {
   const step = editedStep(item);
   const [outermost] = step.chain;
@@ -123,7 +126,10 @@ function placeUndo(run: Advising, item: PreparedStep) {
   return isOwn ? [] : placeEdit(run, step, logicalIdEdit(''));
 }
 
-/** Undefined unless the step's own `name` is all that differs in the URN. A shipped module derives its names from an input. */
+/**
+ * The `name` with which the step would mean `owned` again. Undefined if the URNs differ in more than that, and for a
+ * shipped module, which derives its names from an input.
+ */
 function formerName(item: PreparedStep, owned: Owned): string | undefined {
   if (item.catalogue.labels !== null || item.step.module?.isShipped) return undefined;
   const { name } = item.step.input;
@@ -177,7 +183,7 @@ export function createsOfKind(planned: readonly StepRun[], { provider, resourceT
   return createsByKind(planned).get(`${provider} ${resourceType}`) ?? [];
 }
 
-/** A new step that is blocked or unread may create its resource in the very plan that has the pasted block. */
+/** The steps that may create a resource, by provider and type. A new step that is blocked or unread counts too. */
 const createsByKind = onceWeakly((planned: readonly StepRun[]) =>
   groupBy(
     planned.filter(
@@ -221,13 +227,13 @@ function newStepInPlaceOf({ prepared, ownership }: Run, owned: Owned): PreparedS
   return others.length === 0 ? only : undefined;
 }
 
-/** That step, if `logical_id` would tie it to `owned`. */
+/** The new step in the place of the step of `owned`, if a `logical_id` would tie it to that resource. */
 function renamedStepOf(run: Run, owned: Owned): PreparedStep | undefined {
   const item = run.ownership.catalogueOf(owned.urn)?.labels ? newStepInPlaceOf(run, owned) : undefined;
   return item !== undefined && lineToKeep(item, owned) !== null ? item : undefined;
 }
 
-/** A database or secret that can't be renamed may have got a new name together with its step. */
+/** The hint for a database or secret whose step and name were both changed: give the new step the former name. */
 function wayBackFromNewStep(run: Run, owned: Owned): Hint | null {
   const item = run.ownership.hasTrait(owned, 'isDatabaseOrSecret') ? newStepInPlaceOf(run, owned) : undefined;
   if (item?.declaration.urn == null) return null;
@@ -252,7 +258,10 @@ export function lineToKeep(item: PreparedStep, owned: Owned, desired = item.decl
   return id === '' ? null : editWords(logicalIdEdit(yamlText(id)));
 }
 
-/** Where a step's address identifies its resource, renaming both step and resource would delete the old data. */
+/**
+ * Suggests the former `logical_id` for a new step that may be meant for an undeclared resource with data. Where a
+ * step's address identifies its resource, renaming both would otherwise delete that data.
+ */
 export function askAboutRenamedSteps(context: Run, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
   const withData = undeclared.filter((owned) => context.ownership.hasTrait(owned, 'losesData'));
   for (const [item, [owned, ...others]] of groupBy(withData, (one) => renamedStepOf(context, one))) {

@@ -37,7 +37,10 @@ export class TakenAlong {
     });
   }
 
-  /** A prune can't keep what a delete step takes along. What must stay has held that step already. */
+  /**
+   * Turns `keep` into `within` for a resource that a delete step takes along. If it had to stay, that step would be
+   * held.
+   */
   outcomeOf({ urn }: Owned, outcome: Outcome): Outcome {
     const run = this.#deleteSteps.get(this.#ownership.keyOf(urn));
     return run !== undefined && outcome.kind === 'keep' ? { kind: 'within', container: run.address } : outcome;

@@ -46,6 +46,7 @@ export async function removalsOf(context: Planning, undeclared: Undeclared, unsa
   return { ownership, pruned, undeletable, moved: listed.kept, diagnostics: [...diagnostics, ...listed.diagnostics] };
 }
 
+/** A delete step for each resource, the reasons why some can't be deleted, and a diagnostic for each without a step. */
 function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
   const { options } = prepared;
   const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
@@ -77,8 +78,8 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
 }
 
 /**
- * The log has the servers of a whole run, and not that of each resource. At another of them, a delete could hit a
- * stranger's resource of the same name.
+ * The resources whose delete could go to the wrong server, because the steps have several endpoints. The log has only
+ * those of a whole run, and at another one the delete could hit somebody else's resource of the same name.
  */
 export function atUncertainServer(runs: readonly Prepared[], resources: readonly Owned[]): readonly Owned[] {
   const [run] = runs;

@@ -13,7 +13,7 @@ import type { StepRun } from '../step-run.ts';
 
 type Run = Pick<Planning, 'prepared' | 'ownership'>;
 
-/** An entry speaks only for the stacks of its playbook, also in a run that has other stacks. */
+/** The entries of `unprotect`, each for the stacks of its own playbook, even if the run has other stacks. */
 function entriesOf({ prepared: { playbook, options } }: Run): readonly (UnprotectEntry & { stack: string })[] {
   return playbooksIn(playbook).flatMap((part) => {
     const { unprotect = [] } = part;
@@ -108,6 +108,7 @@ async function ensurerFinder(run: Planning, planned: readonly StepRun[]) {
     elsewhere(urn).find(({ item, step }) => step.skip === null && (item?.stack ?? stack) === stack)?.step.address;
 }
 
+/** Whether the entry's stack has deleted the resource, so that the entry can go. */
 function isSpent({ ownership }: Run, { urn, stack }: Pick<Owned, 'stack' | 'urn'>): boolean {
   const { tombstones } = ownership.model;
   const ending = tombstones.get(urn) ?? tombstones.get(ownership.canonicalUrn(urn));

@@ -70,7 +70,10 @@ export async function planWithOffers(
   return { ...plan, outcomes };
 }
 
-/** An entry frees nothing inside a data store whose step is blocked: that step's remedy may be a successor. */
+/**
+ * The candidate as if `unprotect` listed it. It stays all the same inside a data store whose step is blocked, because
+ * that step's remedy may be a new store.
+ */
 function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readonly StepRun[]): Candidate {
   const stores = enclosing(ownership, candidate.owned).filter((outer) => ownership.hasTrait(outer, 'holdsData'));
   const stuck = blocked.find((run) => stores.some(({ urn }) => urn === run.urn));
@@ -78,6 +81,7 @@ function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readon
   return { ...candidate, isListed: true, whyUndeletable };
 }
 
+/** Whether the plan may offer an entry of `unprotect` for the candidate. */
 function mayBeListed(context: Planning, { way, ownership, live }: Deletion, candidate: Candidate): boolean {
   const { owned, step, isListed, isForeign } = candidate;
   // A destroy from the log reads no playbook.
@@ -94,7 +98,7 @@ function offerFor({ prepared }: Planning, { owned }: Candidate): UnprotectOffer 
   return { urn: owned.urn, file: path, hasKey: unprotect.length > 0 };
 }
 
-/** For the hold of a kept resource. */
+/** The parts of a kept resource's hold from which a report words its protection, and the block of `unprotect`. */
 export function offerIn(reason: Reason, context: Planning, item: PreparedStep) {
   const { withConsent } = reason;
   const mustBeEmpty = goesOnlyIfEmpty(context.ownership, item);
@@ -113,7 +117,7 @@ const PROTECTED_BY: Readonly<Record<Level, PlainProtection['by']>> = {
   hierarchy: 'kind',
 };
 
-/** Undefined if only the resource's own warning can say how to delete it. */
+/** The resource's protection, if a report can name it in a word. Undefined if only its own warning can. */
 function plainProtection(reason: Reason): PlainProtection | undefined {
   const { kind, protection, obstacle, further = [], nameToCheck, withConsent } = reason;
   const level = kind === 'protected' && protection ? levelOf(protection) : null;

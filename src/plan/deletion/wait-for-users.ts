@@ -62,6 +62,7 @@ export function changedUsers(context: Planning, runs: readonly StepRun[]): reado
     });
 }
 
+/** Makes each of the `deletes` wait for the updates and deletes of its users, as `usedBy` finds them. */
 function awaitUsers(
   context: Planning,
   graph: StepGraph,

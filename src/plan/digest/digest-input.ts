@@ -161,7 +161,7 @@ function digestedResource(run: PlannedStep): JsonObject {
 /** A probe's port already followed its container's in release 0.8.0, whose digests did not say so. */
 const FOLLOWED_WITHOUT_DIGEST = /Probe\.\w+\.port$/;
 
-/** The derived fields that an update moves along. Their sources, which the entry has, decide their values. */
+/** The paths of the derived fields that an update moves along. Their values follow from sources that the entry has. */
 function digestedFollowers({ change, live }: PlannedStep): JsonObject {
   const paths = change === 'update' ? (live?.change.followed ?? []).map(({ path }) => path) : [];
   const follows = paths.filter((path) => !FOLLOWED_WITHOUT_DIGEST.test(path));

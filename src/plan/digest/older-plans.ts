@@ -72,7 +72,7 @@ function withoutTakenOffers(log: LogState, today: PlanRun): LogState | null {
   return { ...log, model: { ...log.model, owned } };
 }
 
-/** Null if the older rules for references can make no difference, or refuse the playbook. */
+/** The playbook, prepared by the rules for references up to 0.5.0. Null if those change nothing, or refuse it. */
 async function preparedAsReleased(ports: EnginePorts, request: ApplyRequest, { declared, options }: Prepared) {
   const mayDiffer = ({ spec, step, declaration }: PreparedStep) =>
     spec.kind === 'read' ||

@@ -5,7 +5,10 @@ import { hidingOf } from '../../core/values/terraform-outputs.ts';
 import { canonicalJson, display, type Json, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import type { PlannedOutput } from '../published-outputs.ts';
 
-/** No key without a change, and none for a stack that no stack needs: such plans keep the digests of the releases. */
+/**
+ * The digest's `outputs`: the changes of outputs that another stack needs. Without any the key is left out, so that
+ * such a plan keeps the digest of earlier releases.
+ */
 export function digestedOutputs(changes: readonly PlannedOutput[] = []): Pick<DigestInput, 'outputs'> {
   const outputs = changes
     .filter(({ needed_by }) => needed_by.length > 0)

@@ -34,6 +34,7 @@ export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared
   };
 }
 
+/** Whether a new resource must be kept from inheriting the `protect` that the log has for an earlier one. */
 function endsEarlierProtection({ item, ownership, urn }: DecidedStep, entries: readonly Owned[]): boolean {
   if (item.step.protect !== null || urn === null) return false;
   const isOfClaim = entries.flatMap(claimsOn).some(({ protect }) => protect !== undefined);

@@ -22,7 +22,7 @@ export function isDeletable(run: DecidedStep): boolean {
   return entriesOfLive(run).some((entry) => entry.stack === run.stack && isMade(entry));
 }
 
-/** The step's effect on a found resource. Undefined if it has none, or if an ordinary step only keeps it. */
+/** Whether the step records a resource as found, adopts a found one, or leaves it found under `adopt`. */
 export function effectOnFound(run: PlannedStep): PlanStep['found'] {
   if (run.kind !== 'ensure' || run.live === null || run.change === 'blocked') return undefined;
   const origin = run.held !== null ? null : hasPendingWrite(run) ? originAfterWrite(run) : ownFact(run.facts)?.origin;
@@ -34,7 +34,7 @@ export function effectOnFound(run: PlannedStep): PlanStep['found'] {
   return entriesOfLive(run).some((entry) => entry.stack === run.stack || isMade(entry)) ? undefined : 'records';
 }
 
-/** Reports have the same words in the step's entry, so the note is for JSON and `-v`. */
+/** The note that an adoption makes a found resource deletable. Only JSON and `-v` show it. */
 export function foundAdoptedNote(run: PlannedStep): readonly Diagnostic[] {
   if (run.change !== 'adopt' || effectOnFound(run) !== 'adopts') return [];
   const detail = 'Once it is adopted, destroy and --prune may delete it.';

@@ -33,12 +33,18 @@ export function endsOptOut(run: DecidedStep): boolean {
   return run.kind === 'ensure' && run.item.step.protect === null && !isCreate(run) && lastAppliedProtect(run) === false;
 }
 
-/** Whether that is all that an apply records. The plan shows it, but no digest or exit code counts it. */
+/**
+ * Whether an apply records nothing but the end of `protect: false`. The plan shows that, but no digest or exit code
+ * counts it.
+ */
 export function onlyEndsOptOut(run: DecidedStep & Pick<PlannedStep, 'facts' | 'record'>): boolean {
   return run.record === null && run.change === 'none' && run.facts.some((fact) => fact.default_protection);
 }
 
-/** Whether an unchanged step needs a fact for its `own_release`. A new one is worth that only where a lock can exist. */
+/**
+ * Whether an unchanged step needs a fact because `protect: false` has moved onto the step itself, or off it. Moving
+ * onto it matters only inside a container that can be locked.
+ */
 export function changesOwnRelease(run: DecidedStep): boolean {
   const { ownership, item } = run;
   if (item.step.protect !== false) return false;

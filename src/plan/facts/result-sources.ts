@@ -47,7 +47,7 @@ function mayPassOn({ item: { step, catalogue, declaration }, desired }: StepRun,
   return catalogue.results.overlapOf({ declaration, desired }, resource) !== 'none';
 }
 
-/** For a resource that may still have the values of its `former` fact. */
+/** Adds to the fact the sources and serving values of the `former` one, for a resource that may still run on those. */
 export function withFormerSources(fact: ProviderFact, former: Owned | null): ProviderFact {
   const { resultsOf, memory: { serving } = {} } = former ?? {};
   return {
@@ -58,8 +58,8 @@ export function withFormerSources(fact: ProviderFact, former: Owned | null): Pro
 }
 
 /**
- * Lets a retry know whose grants an unready resource may still need. A step with `until` carries the list on, because
- * no fact says when that became true.
+ * Notes in the fact the accounts that the resource ran as before an update, so that a retry keeps their grants while it
+ * is not ready. A step with `until` carries the list on, because no fact says when that became true.
  */
 export function withFormerAccounts(run: DecidedStep, fact: ProviderFact): ProviderFact {
   const hasCondition = run.item.step.until !== undefined;
@@ -70,7 +70,7 @@ export function withFormerAccounts(run: DecidedStep, fact: ProviderFact): Provid
   return accounts.length === 0 ? fact : { ...fact, memory: { ...fact.memory, former_accounts: accounts } };
 }
 
-/** After a failed deployment the fact has the new values, while the earlier revision serves with the former ones. */
+/** Notes the former values in the fact of a failed deployment, because the earlier revision still serves with them. */
 export function withServingValues(run: DecidedStep, fact: ProviderFact): ProviderFact {
   const former = newestEntry(run);
   if (former === null || run.change !== 'update' || !run.ownership.hasTrait(former, 'hasRevisions')) return fact;
@@ -78,7 +78,7 @@ export function withServingValues(run: DecidedStep, fact: ProviderFact): Provide
   return { ...withFormerSources(fact, former), memory: { ...fact.memory, serving } };
 }
 
-/** A group's machines keep their values until a roll-out has ended, also across several updates. */
+/** Notes in a group's fact the values that its old machines keep, over any updates, until a roll-out ends. */
 export function withValuesOfOldMachines(run: DecidedStep, fact: ProviderFact): ProviderFact {
   const { catalogue, spec } = run.item;
   const fields = catalogue.traitsOf(spec.resourceType).rolledOutFields;

@@ -64,7 +64,10 @@ export function remadeVersionOf(run: StepRun): FieldDiff | undefined {
   return remade && { desired: remade.createdAt || null, actual: entry?.memory?.used_versions?.[remade.name] ?? null };
 }
 
-/** `user` is the log's entry of the resource that uses the version. Without one, it may hold any older version. */
+/**
+ * Whether this plan adds the version under a name that the resource may hold already. `user` is the log's entry of that
+ * resource. Without one, it may hold any older version.
+ */
 function isRemadeByPlan({ step }: UsedVersion, user: Owned | null): boolean {
   return step !== undefined && (remakes(step) || (user === null && step.change === 'create'));
 }

@@ -103,6 +103,7 @@ function memoryKey(run: DecidedStep): Pick<ProviderFact, 'memory'> {
   return Object.keys(versions).length === 0 ? {} : { memory: versions };
 }
 
+/** The keys of a fact that describe the stack's claim: its sources, whether it is shared, and how it was created. */
 function claimKeys(run: DecidedStep): Partial<ProviderFact> {
   const entries = entriesOfStep(run);
   const shared = isShared(run, entries);
@@ -142,7 +143,10 @@ function madeOrigin(claim: Owned): Origin | null {
   return claim.origin === 'adopted' ? 'adopted' : 'created';
 }
 
-/** The log keeps protection by URN, so a claim that is taken under another URN must bring its `protect: true`. */
+/**
+ * True if a claim that the step takes over has `protect: true` under another URN. The log keeps protection by URN, so
+ * the new fact must repeat it.
+ */
 function takenProtection(run: DecidedStep): true | undefined {
   const renamed = isCreate(run) ? [] : run.takenClaims.filter(({ urn }) => urn !== run.urn);
   return renamed.some(({ urn }) => appliedProtect(run.ownership, urn)) || undefined;
@@ -170,6 +174,7 @@ function writtenFact(run: DecidedStep, resourceId: string | null): ProviderFact 
   return stepFact(run, 'changed', { resourceId, origin: originAfterWrite(run) });
 }
 
+/** The origin that the write's fact records: `created` for a create, and otherwise ordinarily the one in the log. */
 export function originAfterWrite(run: DecidedStep): Origin | null {
   if (CHANGE_TRAITS[run.change].makesResource) return 'created';
   const [taken, ours] = [takenOrigin(run), ownEntry(run)];
@@ -193,7 +198,7 @@ function withKeptBaseline(run: DecidedStep, fact: ProviderFact, written?: FindUn
   return withCarriedBaseline(run, withFormerUses, newestEntry(run), written);
 }
 
-/** A reverted field stays undeclared, although the provider has seen it as declared. */
+/** Takes the values that `--revert` added out of the fact. Only the provider saw them as declared. */
 function withoutRevert({ item: { revert } }: DecidedStep, fact: ProviderFact): ProviderFact {
   if (revert === undefined) return fact;
   const values = withoutReverted(fact.desired, revert);
@@ -206,8 +211,8 @@ function withoutRevert({ item: { revert } }: DecidedStep, fact: ProviderFact): P
 }
 
 /**
- * After an unfinished revert, the `reached` values may still have somebody's label or list element. The log must not
- * take it for the step's, so the field around it keeps its last applied value.
+ * The values that a partial write has `reached`. After an unfinished revert, a field that may still have somebody's
+ * label or list element keeps its last applied value instead, so that the log does not take that for the step's.
  */
 function withoutOthersEntries(run: DecidedStep, reached: JsonObject): JsonObject {
   const { revert, declaration } = run.item;
@@ -222,6 +227,10 @@ export function factsOfWrite(run: DecidedStep, result: WriteResult): readonly Pr
   return facts.length === 0 ? [] : [...takeOverFacts(run), ...facts];
 }
 
+/**
+ * The facts for a write's result: ordinarily the intended one, completed from the response. A failed write records only
+ * what it reached, and a create that met its resource records that as found.
+ */
 function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly ProviderFact[] {
   if (result.kind === 'stale') return [];
   const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
@@ -326,7 +335,10 @@ function hasOutdatedStep(run: DecidedStep): boolean {
   return (logged != null && logged !== localAddress(step)) || endsOptOut(run);
 }
 
-/** Like `refreshesClaim`, for what it uses and runs. An account's key is left alone, because its newest fact tells its age. */
+/**
+ * Whether the fact changes whose results the resource uses, or which version it runs. No digest covers that either. An
+ * account's key is left alone, because its newest fact tells its age.
+ */
 function refreshesSources(run: DecidedStep, { results_of: sources = [], memory }: ProviderFact): boolean {
   const logged = run.owned?.memory;
   const runsNewVersion = memory?.deployed !== undefined && memory.deployed.version !== logged?.deployed?.version;
@@ -335,7 +347,7 @@ function refreshesSources(run: DecidedStep, { results_of: sources = [], memory }
   return ownEntry(run) !== null && run.item.spec.secrets?.issued === undefined;
 }
 
-/** The resource has the declared values, but its rollout has not succeeded. */
+/** Whether the resource has the declared values, but its roll-out has not succeeded. */
 function mayServeFormerValues({ item, live }: DecidedStep): boolean {
   const kind = live?.readiness?.kind;
   return kind === 'in_progress' || kind === 'ailing' || kind === 'failed' || awaitsManualRollout(item, live);
@@ -351,7 +363,7 @@ export function onlyRefreshesClaim(run: DecidedStep & Pick<PlannedStep, 'facts'>
   return fact !== null && run.change === 'none' && !addsToLog(run, fact);
 }
 
-/** Whether such a fact has a new name for the step that this playbook has recorded. */
+/** Whether the step's fact only refreshes the claim, and has a new name for the step. */
 export function onlyRecordsName(run: DecidedStep & Pick<PlannedStep, 'facts'>): boolean {
   const claim = run.held === null && onlyRefreshesClaim(run) ? ownEntry(run) : null;
   return claim?.step != null && claim.playbook === run.item.playbook && claim.step !== localAddress(run.item.step);
@@ -599,7 +611,7 @@ export function withDroppedLabels({ ownership, item }: Author, hasMoved = false)
   return fields === declaration.fields ? declaration : { ...declaration, fields };
 }
 
-/** Only the maps that hold marks, and in them only the user's own keys. */
+/** The user's own keys in the maps, such as `labels`, in which the provider also marks ownership. */
 function withoutMarks(applied: JsonObject, marks: LabelOwnership['marks']): JsonObject {
   return mapMembers(marks, (isMark, field) => {
     const map = objectOf(applied[field]);

@@ -23,7 +23,7 @@ import { newestEntry } from './log-entries.ts';
 /** A step with `reconcile: adopt` is never applied, so its facts would grow for ever. */
 const MOST_SUPERSEDED = 8;
 
-/** Empty unless the resource's last fact is an adoption. */
+/** The memory of the resource's last fact, if that is an adoption. Otherwise empty. */
 export function memoryOfAdoption({ urn, ownership, owned }: ObservedStep): FieldMemory {
   return adoptionMemoryIn(ownership.entryOf(urn ?? '') ?? owned);
 }
@@ -80,7 +80,10 @@ function caughtUp(declared: Json | undefined, versions: readonly (Json | undefin
   return Object.fromEntries(members.filter(([, value]) => value !== undefined));
 }
 
-/** An adoption logs a value as a read gives it: a link for a name, a string for a number, a mark for an SSH key. */
+/**
+ * Whether the `accepted` value is the declared one as a read gives it: a link for a name, a string for a number, a mark
+ * for an SSH key.
+ */
 function isOwnSpelling(declared: Json | undefined, accepted: Json | undefined): boolean {
   if (typeof accepted !== 'string' || declared === undefined || typeof declared === 'object') return false;
   const text = String(declared);
@@ -97,6 +100,7 @@ function caughtUpList(declared: readonly Json[], oldest: readonly Json[], versio
   return [...staying.filter((element) => element !== undefined), ...removed];
 }
 
+/** Adds to an adoption's fact the applied values that it displaces, and those of the adoptions since the last apply. */
 export function withValuesBeforeAdoption(run: DecidedStep, fact: ProviderFact): ProviderFact {
   const [adopted, { recorded, declared }] = [objectOf(fact.desired), run];
   const isFirst = newestEntry(run) === null;

@@ -48,7 +48,7 @@ export interface StepNode {
   readonly edges?: readonly Edge[];
 }
 
-/** For a step that is in no `StepGraph` yet. */
+/** A copy of the step with further edges. Use it only for a step that is in no `StepGraph` yet. */
 export function withEdges<T extends StepNode>(node: T, added: readonly Edge[]): T {
   return added.length === 0 ? node : { ...node, edges: [...(node.edges ?? []), ...added] };
 }

@@ -40,7 +40,7 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
   });
 }
 
-/** `recover` settles the requests of one stack, so a hint about another stack's request must name that stack. */
+/** Adds `--stack` to the hint's `recover` commands if another stack sent the request. */
 export function forSender({ settlement, stack }: StepRun, found: Diagnostic): Diagnostic {
   const sender = settlement?.open.intent.stack ?? stack;
   const { hint } = found;

@@ -24,6 +24,7 @@ interface Inquiry extends IntentEvidence {
   readonly logged: OpenIntent;
 }
 
+/** Concludes from the cloud's evidence whether an open intent's request took effect, and which facts to record. */
 export function settleIntent(author: Author, logged: OpenIntent, evidence: IntentEvidence): Settlement {
   const open = evidence.lostOperation == null ? logged : { ...logged, operationName: evidence.lostOperation };
   const verdict = verdictOn(author, open, evidence);
@@ -41,9 +42,9 @@ function whenDone(inquiry: Inquiry): Conclusion {
 }
 
 /**
- * Records nothing, unless a create has met a resource: one that differs from the intent, or somebody else's. Closing the
- * intent would lose track of it, so it is recorded with its live values. It counts as created only if the cloud accepted
- * the create, which then took several requests, or whose resource was edited since.
+ * The conclusion for a request without effect, which ordinarily records nothing. But if a create has met a resource
+ * that differs from the intent, or somebody else's, that is recorded with its live values, so as not to lose track of
+ * it. It counts as created only if the cloud accepted the create.
  */
 function whenNotApplied(inquiry: Inquiry): Conclusion {
   const { logged, seen } = inquiry;
@@ -56,7 +57,7 @@ function whenNotApplied(inquiry: Inquiry): Conclusion {
   return { ...nothing, facts: [isOurs ? fact : asFound(inquiry, fact)] };
 }
 
-/** Records nothing. A provider that knows why no read can tell says so in `doubt`. */
+/** The conclusion while the outcome is open: no facts, and in `doubt` the provider's reason why no read can tell. */
 function whileUndecided(
   verdict: 'hidden' | 'pending' | 'unresolved',
   { finding, seen, namedState }: Inquiry,

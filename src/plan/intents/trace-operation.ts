@@ -68,13 +68,13 @@ export async function traceOperation(
   return { operationState: found.state, lostOperation: found.name, pendingCreate };
 }
 
-/** Null if the write's error named no operation beyond the logged one, or if the cloud does not say how it stands. */
+/** The state of a further operation that the write's error named. Null if it named none, or the cloud does not say. */
 async function stateOfNamed({ operationName, namedOperation }: OpenIntent, recovery: LifecycleProvider['recovery']) {
   if (namedOperation === null || namedOperation === operationName) return null;
   return (await recovery?.stateOf?.(namedOperation)) ?? null;
 }
 
-/** Takes a live resource for unreadable, if it does not show how an untraced request ended. */
+/** Returns the read, or "unreadable" if neither an operation nor the resource shows how the request ended. */
 export function unlessUndecided(
   seen: Observation,
   { untraced }: OperationTrace,

@@ -115,7 +115,7 @@ export function isGone(seen: Observation): boolean | null {
   return seen.softDeleted !== undefined;
 }
 
-/** An update that was to revoke the entries of a dropped access list has no value in its fact that would show them. */
+/** Whether the resource still has the access list that the interrupted update was to drop. Its fact can't show that. */
 function keepsDroppedList(
   { item: { declaration }, ownership }: Author,
   { intent }: OpenIntent,

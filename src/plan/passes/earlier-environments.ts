@@ -13,6 +13,7 @@ import type { PlanDraft } from '../plan-draft.ts';
 import { isShareable } from '../stack-isolation.ts';
 import type { StepRun } from '../step-run.ts';
 
+/** Warns if an earlier environment declares an API or grant that this plan adds: its apply would make this stale. */
 export async function warnOfEarlierEnvironments({ context, own, diagnostics }: PlanDraft): Promise<void> {
   const { ports, prepared, ownership } = context;
   if (prepared.verb !== 'plan' || !prepared.stacks.some((stack) => ports.earlierStacks?.(stack).length)) return;

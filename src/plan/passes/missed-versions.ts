@@ -110,7 +110,10 @@ export function warnOfMissedVersions(draft: PlanDraft): void {
   }
 }
 
-/** `ending` is the step whose write ends the old value. */
+/**
+ * Warns of the users that stay `behind`: as losing access if the write of `ending` ends the old value, else as not
+ * reached.
+ */
 function report(draft: PlanDraft, version: StepRun, behind: readonly Behind[], ending: StepRun | undefined): void {
   for (const [reason, group] of groupBy(behind, (one) => one.reason)) {
     const missed = REASONS[reason].words(resourceList(group.map(({ user }) => user.name)));
@@ -125,7 +128,7 @@ function report(draft: PlanDraft, version: StepRun, behind: readonly Behind[], e
   }
 }
 
-/** For a plan that gives the new password to those who sign in with it, and not to the resource that checks it. */
+/** Warns if the plan gives the new password to those who sign in with it, and not to the resource that checks it. */
 function warnOfEarlyUsers(version: StepRun, early: readonly Existing[], refusing: readonly Behind[]): void {
   if (early.length === 0 || refusing.length === 0) return;
   const [users, checkers] = [early.map(({ name }) => name), refusing.map(({ user }) => user.name)];
@@ -156,7 +159,7 @@ function takesOnlyOnCreate({ item }: Existing, version: StepRun): boolean {
   return isTaken;
 }
 
-/** Null if the plan gives the user the version, or if the user has it already. */
+/** Why the user does not get the new version. Null if the plan gives it to that user, or the user has it already. */
 function whyUnwritten({ context }: PlanDraft, user: Existing, version: StepRun): Behind | null {
   const { run, item, owned } = user;
   if (takesOnlyOnCreate(user, version)) return { user, reason: 'create_only' };

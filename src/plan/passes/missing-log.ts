@@ -39,12 +39,12 @@ function ensuresExisting({ kind, live }: StepRun): boolean {
   return kind === 'ensure' && live !== null && live.softDeleted === undefined;
 }
 
-/** Under any stack, also one that has given the resource up. */
+/** Whether the log has the step's resource under any stack, also one that has given it up. */
 function isInLog(run: StepRun): boolean {
   return run.owned !== undefined || entriesOfStep(run).length > 0 || run.ownership.model.tombstones.has(run.urn ?? '');
 }
 
-/** A new stack commonly finds its project or folder, its APIs, and the settings that always exist. */
+/** Whether a new stack commonly finds such a resource: its project or folder, an API, or a permanent setting. */
 function existsBeforeFirstRun({ item: { catalogue, spec }, urn, desired }: StepRun): boolean {
   const { isProjectOrFolder, isProjectWide, isSettingOfParent } = catalogue.traitsOf(spec.resourceType);
   if (isProjectOrFolder || isProjectWide || isSettingOfParent) return true;

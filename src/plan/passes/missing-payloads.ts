@@ -5,7 +5,7 @@ import type { PlanDraft } from '../plan-draft.ts';
 import { isUndecided } from '../plan-run.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** A plan only warns, since the run that applies it may have the variables. */
+/** Warns of the variables that the secret versions lack. It is no error, since the run that applies may have them. */
 export function warnOfMissingPayloads(draft: PlanDraft): void {
   draft.diagnostics.push(...asWarnings(missingPayloads(draft.runs)));
 }

@@ -35,7 +35,7 @@ export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }
     if (step !== undefined) diagnostics.push(...stillOwned(ownership, step, owned));
 }
 
-/** Each grant has a warning of its own. */
+/** One note for the resources of a skipped step, and a warning for each of its grants, which stay in effect. */
 function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]): readonly Diagnostic[] {
   const givesAccess = (claim: Owned) => ownership.hasTrait(claim, 'isGrant') || ownership.hasTrait(claim, 'membership');
   return [...groupBy(claims, (claim) => (givesAccess(claim) ? claim : null))].map(([grant, group]) => {

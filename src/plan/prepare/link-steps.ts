@@ -119,6 +119,7 @@ function withDeclaredNames(steps: readonly Step[], { items, diagnostics }: Linke
   return named.some((step, index) => step !== steps[index]) ? named : null;
 }
 
+/** One round of `linkSteps`: each provider links its steps. Then come holds, soft dependencies and ties of keys. */
 function linkAsWritten({ catalogues, options, verb }: LinkRequest, steps: readonly Step[], playbook: string): Linked {
   const isDry = (step: Step) => verb === 'exec' && step.dryRun !== false;
   const stackOf = (step: Step) => step.stack ?? options.stack;
@@ -174,8 +175,8 @@ function linkAsWritten({ catalogues, options, verb }: LinkRequest, steps: readon
 }
 
 /**
- * If several steps read one map of the workload, only the first has the sources of its members in `dependsOn`, and the
- * digests of stored plans have it so.
+ * The steps whose results this step takes, but that `dependsOn` lacks. If several steps read one map of the workload,
+ * only the first has its sources there, and the digests of stored plans have it so.
  */
 function unorderedSources({ sources, dependsOn }: Step): readonly string[] {
   if (sources === undefined) return [];

@@ -110,6 +110,7 @@ export function prepare(
   };
 }
 
+/** Adds soft dependencies among the selected steps: on the grants that one needs, and on what a read step may read. */
 function withOrderAmongSelected(
   all: Prepared['declared'],
   selection: ReadonlySet<string>,
@@ -158,8 +159,8 @@ export function partialErrors(
 }
 
 /**
- * A grant may take its resource from another step's result, but not while that step, or one that it refers to, is invalid.
- * The invalid step's own error stops the run, so the grant needs none.
+ * Drops the errors that only follow from another step's, such as that of a grant which takes its resource from an
+ * invalid step.
  */
 function withoutConsequences(
   { diagnostics }: Linked,
@@ -248,6 +249,7 @@ export function checkGuardOffline({ step, catalogue, declaration }: PreparedStep
   return catalogue.guard.check(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
 }
 
+/** The run's `target` for the log: `emulator`, `cloud`, or the origins of the steps' endpoints. */
 function destinationOf(items: Prepared['steps'], { defaults = [], isFromLog }: Playbook, options: VerbOptions): string {
   if (options.emulator) return 'emulator';
   // A destroy from the log has no steps of its own. Its `defaults` hold one real step for each provider that the
@@ -265,8 +267,8 @@ export function targetsOfStep({ endpoint }: Pick<Step, 'endpoint'>): readonly st
 }
 
 /**
- * A provider makes a step depend on the earlier grants above it, which the caller may need. A grant of a stack that the
- * step's stack does not need still runs first, but its failure stops nothing.
+ * Turns a step's dependency on a grant of an unrelated stack into order alone: the grant still runs first, but its
+ * failure stops nothing. A provider infers such a dependency on each earlier grant that the caller may need.
  */
 function withoutStrangersGrants(items: Prepared['steps'], { dependants = [] }: Playbook, request: LinkRequest) {
   if (!isConverging(request)) return items;
@@ -284,6 +286,7 @@ function withoutStrangersGrants(items: Prepared['steps'], { dependants = [] }: P
   return new Map([...items].map(([address, item]) => [address, loosened(item)]));
 }
 
+/** Notes on each step that chooses its own stack which stack its playbook otherwise uses. */
 function withPlaybookStacks(items: ReadonlyMap<string, PreparedStep>, playbook: Playbook, options: VerbOptions) {
   const stacks = new Map(playbooksIn(playbook).map((one) => [one.name, usualStackOf(one, options)]));
   const withStack = (item: PreparedStep): PreparedStep => {

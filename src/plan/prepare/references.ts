@@ -83,7 +83,7 @@ export function asShown(results: Results): Results {
   };
 }
 
-/** An error may quote the value that it is about. So it keeps its detail only if the shown results give the same. */
+/** Replaces an error's detail if it may quote a hidden value. It stays if the results as shown give the same error. */
 function withoutHidden(found: Diagnostic, part: Reference | DeferredTemplate, results: Results): Diagnostic {
   try {
     evaluatePart(part, asShown(results));

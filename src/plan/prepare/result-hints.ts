@@ -31,6 +31,7 @@ const pathText = (keys: Keys) =>
     .join('')
     .slice(1);
 
+/** The hint for a reference to a `path` that the step's result never has: the path that was probably meant. */
 export function resultHint({ step, action, shape }: Referred, path: Keys, wrong: Misfit): Hint {
   const [first = '', ...rest] = path;
   if (action?.secrets?.hasPayload && path.some((key) => PAYLOAD.test(key))) return `write ${expressionOf(step)}.value`;
@@ -62,7 +63,10 @@ function expressionOf({ segments, name }: Step): string {
   return `steps${/^[A-Za-z_]\w*$/.test(own.name) ? `.${own.name}` : `['${own.name}']`}${own.keys.map(() => '[<key>]').join('')}`;
 }
 
-/** Terraform's `id` is the API's `name`, and its `secret_id` the last part of that name. A `uid` is something else. */
+/**
+ * The expression to use for a Terraform attribute that means the resource's name: its `id` is the API's `name`, and its
+ * `secret_id` the last part of that. Null for any other key, such as `uid`.
+ */
 function nameFor([key = '', ...rest]: Keys, action: ActionSpec, resource: ResultShape): string | null {
   const known = Object.keys(membersOf(resource)).map(plain);
   if (rest.length > 0 || !known.includes('name') || known.includes(plain(key))) return null;
@@ -95,7 +99,10 @@ function mended(shape: ResultShape, path: Keys): Keys | null {
   return after(near, inner.items === 'value' ? ['0'] : mended(inner, [key]));
 }
 
-/** The few places that have a key of several words, such as `natIP`. One word could be anything. */
+/**
+ * The paths at which the shape has the last key of `path`, if they are few. Only a key of several words, such as
+ * `natIP`, is searched for: one word could be anything.
+ */
 function pathsTo(shape: ResultShape, path: Keys): readonly Keys[] {
   const wanted = path.at(-1) ?? '';
   const search = (within: ResultShape, depth: number): readonly Keys[] => {

@@ -45,7 +45,7 @@ export function selectSteps({ verb, options }: LinkRequest, steps: readonly Sele
   return new Set([...wanted].filter((address) => kept.has(address) || !excluded.has(address)));
 }
 
-/** Other commands take `--include-found` as leave to delete, and `adopt --baseline` takes nothing over. */
+/** Whether the run is `adopt --include-found`, without `--baseline`. Elsewhere that flag allows deletes. */
 export function adoptsFound({ verb, options }: Pick<LinkRequest, 'verb' | 'options'>): boolean {
   return verb === 'adopt' && options.includeFound && options.baseline !== true;
 }

@@ -50,8 +50,8 @@ export async function readAhead(
 }
 
 /**
- * Don't read ahead while a write is unresolved. Its resource must be read after its operation is polled, and an early
- * response might be reused. A recording has only the reads that its plan has used.
+ * Ordinarily true. Not while a write is unresolved, whose resource must be read after its operation is polled, and not
+ * for a recording, which has only the reads that its plan has used.
  */
 function mayReadAhead({ ports, prepared, ownership, openIntents }: AheadContext, items: readonly PreparedStep[]) {
   if (prepared.options.offline || ports.isTaped || ownership.model.owned.size === 0) return false;
@@ -94,8 +94,8 @@ export function awaitsGuard({ step, declaration: { urn, desired, lookups } }: Pr
 }
 
 /**
- * The planner reads neither a step that its guard refuses, nor the steps that depend on it. The returned function waits
- * until it is known that a step is none of those.
+ * Returns a function that says whether a step may be read ahead: no guard refuses it, or a step that it depends on. The
+ * function waits until that is known.
  */
 function guardsOf(
   context: AheadContext,
