@@ -33,7 +33,10 @@ export function intendAdopt(base: Prepared): Prepared {
   return { ...base, steps, order: base.order.filter(isRunning), skipped };
 }
 
-/** An excluded step is only here because a target depends on it. It is read for its result, and nothing is accepted. */
+/**
+ * The hold of a step under `adopt`. A dry run or a report keeps its own. An excluded step that a target depends on is
+ * held, so that it is read for its result and nothing is accepted.
+ */
 function holdOf(item: PreparedStep, { options }: Prepared): Hold | null {
   if (item.step.dryRun === true || options.reconcile === 'report') return item.held;
   const isExcluded = item.spec.kind === 'ensure' && options.excludes.some((word) => isNamed(item, word));

@@ -178,7 +178,10 @@ interface Findings {
   readonly settled: Settlement | undefined;
 }
 
-/** Turns a resource's outcome into its step's verdict. A null verdict has the planner read the resource and delete it. */
+/**
+ * Turns a resource's outcome into its step's verdict and hold. Ordinarily the verdict is null: the planner then reads
+ * the resource and deletes it.
+ */
 function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Teardown, 'held' | 'verdict'> {
   const { all, plan, blocked, settled } = findings;
   const outcome = plan.outcomes.get(one.item.step.address);
@@ -206,6 +209,7 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   return { verdict: isRemoved && blocked !== undefined ? blocked : verdictOf(outcome) };
 }
 
+/** The warning on a step whose resource a destroy keeps. Undefined if the report's own words say enough. */
 function remarkOn(planning: Planning, one: Teardown, kept: Reason, hint: Hint = ''): Diagnostic | undefined {
   const { item, owned, whyUndeletable, isUnlisted } = one;
   if (item.isPruned && !isUnlisted) return notPruned(planning, item, kept, whyUndeletable);
@@ -234,7 +238,7 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason, hint: Hint = 
   });
 }
 
-/** A resource that the playbook names differently from the log is absent only if both names find nothing. */
+/** Returns a reader that takes a resource for absent only if both the log's name and the playbook's find nothing. */
 function underBothNames(planning: Planning, all: Teardowns, read: ReadOwned): ReadOwned {
   const respelled = new Map(
     ownedOnes(all).flatMap((one) => (one.urn === one.owned.urn ? [] : [[one.owned, one.item]])),
@@ -247,7 +251,7 @@ function underBothNames(planning: Planning, all: Teardowns, read: ReadOwned): Re
   };
 }
 
-/** A step that turns on the cloud's own protection counts as one with `protect: true`. */
+/** Whether the step turns on the cloud's own deletion protection. It then counts as one with `protect: true`. */
 function turnsGuardOn(item: PreparedStep, owned: Owned, ownership: Ownership): boolean {
   if (followsEphemeralStack(item) && ownership.isDisposable(owned.urn)) return false;
   const { spec, declaration } = item;
@@ -294,7 +298,7 @@ function isForeign(one: Teardown): boolean {
   return one.owned !== null && one.owned.stack !== stackName(one.item.stack) && !isLeft(one);
 }
 
-/** The stack has given up its claim, and another one still has the resource. */
+/** Whether the stack has given up its claim, and another one still has the resource. */
 function isLeft({ item, owned }: Teardown): boolean {
   return owned?.sharing?.former.includes(stackName(item.stack)) === true;
 }

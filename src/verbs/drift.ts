@@ -70,12 +70,14 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   };
 }
 
-/** With several stacks, another one's finding may need this one's steps. */
+/** Whether the report may advise commands that name the playbook's steps, even for another stack's finding. */
 function mayNeedCommands({ playbook, stacks }: DriftRequest, entries: DriftReport['resources']): boolean {
   return hasChange(entries) || stacks !== undefined || playbook?.steps.some(isAuthoritative) === true;
 }
 
-/** An interrupted request may explain an entry's drift. A create may also have left a resource that no entry shows. */
+/**
+ * Warns of each interrupted request that may explain an entry's drift, or may have made a resource without an entry.
+ */
 function openRequests({ state, stack }: DriftRequest, entries: DriftReport['resources']): readonly Diagnostic[] {
   const open = state.openIntents.filter(
     ({ intent, isRunning }) => !isRunning && intent.stack === (stack ?? intent.stack),

@@ -121,7 +121,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
   return { lines, diagnostics, notStarted: endedAs('skipped'), rolledBack: endedAs('rolled_back') };
 }
 
-/** Dry steps and reports end as `held`. Throws DiagnosticError. */
+/** Plans one step and carries it out. A dry step or a report ends as `held`. Throws DiagnosticError. */
 async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   bindResults(exec, run);
   if (isPreview(run.item)) {
@@ -157,7 +157,10 @@ async function recordSettlement(exec: Exec, run: StepRun): Promise<void> {
   exec.openIntents.delete(settlement.open.intent.urn);
 }
 
-/** `why` explains a step that the walker does not start, unless the run was stopped. Throws DiagnosticError. */
+/**
+ * Checks the step's `confirm`, and has the walker run it. `why` is the error if the walker does not start it. Throws
+ * DiagnosticError.
+ */
 async function carryOut(exec: Exec, run: StepRun, why: Diagnostic): Promise<StepEnd> {
   if (run.kind === 'delete' || run.change === 'adopt') requireConfirm(exec, run);
   const isAdopted = run.change === 'adopt' && !run.facts.some((fact) => altersFold(run.ownership.model, fact));
@@ -174,7 +177,7 @@ function writes(item: PreparedStep): boolean {
   return !isDry(item) && item.spec.kind !== 'read' && item.reconcile !== 'report';
 }
 
-/** A report step succeeds once it has read. "Permission denied" is one of its valid results. */
+/** Whether the planned step can't go on. A report needs only its read, whose result may be "permission denied". */
 function isStuck({ item, observation: seen, change, held }: StepRun): boolean {
   if (item.reconcile === 'report') return seen === null || (seen.kind === 'unreadable' && faultOf(seen.why) !== 'auth');
   return change === 'blocked' || change === 'unknown' || held?.reason === 'protected';
@@ -186,7 +189,7 @@ function isStuck({ item, observation: seen, change, held }: StepRun): boolean {
  */
 const FEW_STEPS = 25;
 
-/** Each step gets new sessions, so that it sees what earlier steps changed. */
+/** The context for planning one step. It has new sessions, so that the step sees what earlier steps changed. */
 function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
   const { ports, prepared, steps, unresolved, openIntents, open } = exec;
   // A report must know that an earlier report found its container missing.
@@ -213,8 +216,8 @@ function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
 }
 
 /**
- * An interrupted batch can leave thousands of intents open, so the steps that record their settlement share one copy of
- * the ownership. Any other step gets its own: no later step may see a fact that is not in the log.
+ * The ownership with a settlement's facts. Steps that record theirs share one copy, since a batch can leave thousands
+ * of intents open. Any other gets its own: no later step may see a fact that is not in the log.
  */
 function ownershipAfter(exec: Exec, item: PreparedStep, { facts }: Settlement): Ownership {
   const willRecord = facts.length > 0 && writes(item) && exec.journal.failure === null;
@@ -273,7 +276,7 @@ function whyNotStarted(execution: Execution, run: StepRun): StepEnd | null {
   return stopped === undefined ? null : notStarted(stopped);
 }
 
-/** The lines are printed by now, so diagnostics say what the rollback did. */
+/** Rolls back, and says in diagnostics what that did, because the steps' lines are printed by now. */
 async function rollBackAndTell(execution: Execution): Promise<readonly Diagnostic[]> {
   const undone: string[] = [];
   const kept: Diagnostic[] = [];

@@ -170,7 +170,7 @@ class RunReader implements NewestFirstReader {
     return change;
   }
 
-  /** A run's time is that of its last change, which is the first to be read. */
+  /** The run that wrote the row, if it is asked for. Its time is that of its last change, the first to be read. */
   #runOf({ entry, executionId, actor }: HistoryRow, fact: ProviderFact): OpenRun | null {
     const execution_id = executionId ?? fact.execution_id;
     const known = this.#runs.get(String(execution_id));
@@ -217,7 +217,7 @@ function precedes(head: RowHead, executionId: string, { changes }: OpenRun): boo
   return locked !== undefined && head.resource()?.stack === locked;
 }
 
-/** `edits` is undefined if the resource was deleted before or by the change. */
+/** Fills a change in from the resource's `older` fact. `edits` is undefined if that or the change deleted it. */
 function complete({ change, isReplacement }: Undiffed, older: ProviderFact, edits?: readonly ChangedField[]): void {
   change.step ??= stepOf(older);
   if (edits === undefined) return;
@@ -240,7 +240,10 @@ const OUTCOMES: Readonly<Record<OutcomeBody['status'], PastChange['outcome']>> =
   abandoned: 'uncertain',
 };
 
-/** Null if the fact only records what was there. A write is a create until its intent or an older fact says more. */
+/**
+ * The change that a fact records. Null if it only records what was there. A write is a create until its intent or an
+ * older fact says more.
+ */
 function changeOf({ outcome, forgotten }: ProviderFact): PastChange['change'] | null {
   if (forgotten === true) return 'forget';
   if (outcome === 'changed') return 'create';
@@ -248,7 +251,7 @@ function changeOf({ outcome, forgotten }: ProviderFact): PastChange['change'] | 
   return outcome === 'adopted' ? 'adopt' : null;
 }
 
-/** The address of a prune is the URN. */
+/** The fact's step. Null for a prune, whose address is the URN. */
 function stepOf({ step }: ProviderFact): string | null {
   return step === undefined || isUrn(step) ? null : step;
 }

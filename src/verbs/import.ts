@@ -105,7 +105,7 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   return { provider, scope, text, steps: steps.length, leftOut, notSearched, warnings };
 }
 
-/** A playbook that `plan` would refuse is not written. A list in a step's input may become a step for each element. */
+/** Throws DiagnosticError if the playbook is too large for `plan`. Each element of a list may become a step. */
 function refuseTooLarge(scope: string, steps: readonly StepDraft[], text: string): void {
   const sizeOf = ({ input }: StepDraft) => Math.max(1, Object.values(input).filter(Array.isArray).flat().length);
   const size = steps.reduce((sum, step) => sum + sizeOf(step), 0);
@@ -161,7 +161,10 @@ const BEFORE_MOVING = 'Do so before you move steps to another playbook: adopting
 const PLAN_AND_APPLY = advice`  ${infra('plan', THIS_FILE)}, then ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`;
 const WITHOUT_ADOPT = "An apply alone manages their fields, but destroy and --prune then won't delete them.";
 
-/** People paste the step of one resource into their own playbook, so its command names the step. */
+/**
+ * The header's lines with the `adopt` command. For one resource it names the step, which people paste into their own
+ * playbook.
+ */
 function adoptLines({ resource, unmanaged }: ImportRequest, sections: Sections): readonly Hint[] {
   const named = resource === undefined ? [] : sections.flatMap(({ steps }) => steps);
   const command = infra('adopt', THIS_FILE, ...named.flatMap(({ step }) => ['--target', step]));
@@ -169,7 +172,7 @@ function adoptLines({ resource, unmanaged }: ImportRequest, sections: Sections):
   return resource === undefined && unmanaged === undefined ? [adopt] : [adopt, BEFORE_MOVING];
 }
 
-/** A stack's commands read only its listed playbooks, if it has any. */
+/** The header's lines on listing the file in infra.yaml, if the stack's commands read only listed playbooks. */
 function listingLines({ stack, listing }: ImportRequest): readonly Hint[] {
   if (stack === null || !listing?.playbooks.length) return [];
   return ['If the steps stay in this file, list it:', advice`  ${listingWords(listing, THIS_FILE)}`];
@@ -209,7 +212,7 @@ function longSections(steps: readonly StepDraft[], provider: JsonObject) {
   return sectionsOf(steps, (draft) => stepOf(provider, draft, names));
 }
 
-/** A short step has no `provider`. */
+/** The draft as a playbook's step, with references to the other steps. `provider` is empty for a short step. */
 function stepOf(provider: JsonObject, draft: StepDraft, names: ReadonlyMap<string, string>): StepText {
   const input = linkedInput(draft, ({ key, by }) => {
     const address = names.get(key);

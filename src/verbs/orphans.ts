@@ -213,7 +213,7 @@ function existingUrns({ owned, tombstones }: OwnershipModel): readonly string[] 
   return [...owned.keys(), ...[...tombstones].flatMap(([urn, fact]) => (saysGone(fact) ? [] : urn))];
 }
 
-/** `init` gives each repository the same stacks, so on a shared log one's resources look like another's orphans. */
+/** Warns that orphans may be another repository's: `init` gives each the same stacks, and they may share a log. */
 function ofOtherRepositories({ playbooks }: OrphansRequest, orphans: readonly Owned[]): readonly Diagnostic[] {
   const given = playbooks.flatMap(playbooksIn).map(({ name }) => name);
   const others = new Set(orphans.flatMap(({ playbook }) => playbook ?? []).filter((name) => !given.includes(name)));
@@ -225,7 +225,7 @@ function ofOtherRepositories({ playbooks }: OrphansRequest, orphans: readonly Ow
   );
 }
 
-/** An interrupted create may have left a resource that the log does not own yet. */
+/** Warns of each interrupted create that no playbook declares. It may have left a resource that nobody owns yet. */
 function unfinishedCreates({ state, stack }: OrphansRequest, declared: Declarations): readonly Diagnostic[] {
   return state.openIntents
     .filter(({ intent, isRunning }) => !isRunning && intent.stack === stack && intent.operation === 'create')
@@ -241,7 +241,10 @@ function readsUnknownNeeds({ steps }: Playbook): boolean {
   return steps.some(({ dependsOn }) => dependsOn.some(isUnreadAddress));
 }
 
-/** A clean-up takes a kept resource for gone only if that is a project or a data store. */
+/**
+ * Returns a reader that lets only a project or a data store be gone. A clean-up takes any other kept resource to exist,
+ * as the log says.
+ */
 function trustingTheLog(ownership: Ownership, read: ReadOwned): ReadOwned {
   return async (owned) => {
     const seen = await read(owned);
@@ -250,7 +253,10 @@ function trustingTheLog(ownership: Ownership, read: ReadOwned): ReadOwned {
   };
 }
 
-/** The declared resources as users. One whose fact shows a use of an orphan is read, because it may be outdated. */
+/**
+ * The declared resources, as users that may keep an orphan. One whose fact shows such a use is read, because the fact
+ * may be outdated.
+ */
 async function keepersAmong(resources: readonly DeclaredResource[], log: Pick<Planning, 'ownership' | 'stackRows'>) {
   const reads = resources.map(async ({ item, urn, owned, observe }): Promise<readonly Keeper[]> => {
     const { declaration, spec, step } = item;
@@ -279,7 +285,7 @@ async function keepersAmong(resources: readonly DeclaredResource[], log: Pick<Pl
   return (await Promise.all(reads)).flat();
 }
 
-/** Reads the cloud only for URNs that contain an id that the log does not have. */
+/** The URNs of the declared resources. It reads the cloud only for those with an id that the log does not have. */
 async function declarationsOf(resources: readonly DeclaredResource[]): Promise<Declarations> {
   const located = resources.map(async (resource) => {
     const { urn, owned, why } = await resource.locate();
@@ -304,7 +310,7 @@ async function declarationsOf(resources: readonly DeclaredResource[]): Promise<D
   return declared;
 }
 
-/** A step that the log does not know may declare a moved or renamed resource that looks orphaned. Compares live ids. */
+/** Counts a seeming orphan as declared if a step that the log lacks finds its live id: it was moved or renamed. */
 async function addRenamed(declared: Declarations, ownership: Ownership, stack: string): Promise<void> {
   const suspects = detectOrphansScoped(ownership, stack, declared).filter((one) => ownership.placeOfOwned(one));
   const types = new Set(suspects.map(({ resourceType }) => resourceType));
@@ -319,7 +325,7 @@ async function addRenamed(declared: Declarations, ownership: Ownership, stack: s
   await Promise.all(reads);
 }
 
-/** A loop element that has gained a key still declares the resource that the log has under its position. */
+/** Counts a seeming orphan as declared if the log has it by its position in a loop, and it has gained a key since. */
 function addNewlyKeyed(declared: Declarations, ownership: Ownership, stack: string): void {
   const names = new Set(
     declared.resources.flatMap(({ item: { spec, declaration, catalogue }, urn, owned }) => {
@@ -342,7 +348,10 @@ function unidentified({ item: { step } }: DeclaredResource, why: Diagnostic | nu
   ]);
 }
 
-/** Throws DiagnosticError if a resource that looks orphaned may be an alias of one that must stay. */
+/**
+ * The ownership with the aliases of the declared resources and the orphans. Throws DiagnosticError if a resource that
+ * looks orphaned may be an alias of one that must stay.
+ */
 async function withAliases(request: OrphansRequest, logged: Ownership, declared: Declarations): Promise<Ownership> {
   const { stack, targets, excludes } = request;
   const selected = detectOrphans(logged, declared).filter(
@@ -366,7 +375,7 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
   return ownership;
 }
 
-/** A resource without a cloud id is shown by the last part of its URN. */
+/** The report's entry for the URNs of one resource. Without a cloud id, it is shown by the last part of its URN. */
 function aliasEntry(ownership: Ownership, group: readonly Owned[]): OrphansReport['aliases'][number] {
   const urns = group.map(({ urn }) => urn);
   const id = group.find(({ resourceId }) => resourceId !== null)?.resourceId;

@@ -83,7 +83,7 @@ async function planForReview(planning: Planning, verb: PlanVerb, hasPreflight = 
   return { ...planned, plan };
 }
 
-/** The steps' events are held back until the preflight has their results. */
+/** Plans, and runs the preflight on the plan. The steps' events are held back until it has their results. */
 async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
   const { ports, prepared } = planning;
   const emit: EnginePorts['emit'] = (event) => {
@@ -96,7 +96,10 @@ async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<Pl
   return { ...run, plan };
 }
 
-/** Open intents for other resources block nothing here, but somebody should settle them, unless their stack is running. */
+/**
+ * Tells of the open intents for resources outside this plan. They block nothing here, but somebody should settle them,
+ * unless their stack is running.
+ */
 function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepared): readonly Diagnostic[] {
   if (open.length === 0) return [];
   const planned = new Set(plan.steps.map(({ urn }) => urn));
@@ -132,7 +135,10 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   return { ...planned, plan };
 }
 
-/** An adoption, a clean-up and a destroy from the log don't cover all that a playbook is responsible for. */
+/**
+ * Tells of the owned resources that no playbook answers for. An adoption, a clean-up and a destroy from the log don't,
+ * since they cover only a part.
+ */
 async function unansweredIn(
   { ports, ownership, prepared }: Planning,
   { steps }: PlanRun,
@@ -181,7 +187,10 @@ function isUnread({ change, observation: seen, owned }: StepRun): boolean {
   return seen?.kind === 'unreadable' && seen.why.code !== 'CONFLICT';
 }
 
-/** An update sends a secret only with a new revision or source, or as a part of a changed field. */
+/**
+ * The step's secrets that an apply neither compares nor sends. An update sends one only with a new revision or source,
+ * or as a part of a changed field.
+ */
 function unsentSecrets({ address, item, kind, change, desired, live }: StepRun): readonly UncomparedSecret[] {
   if (kind !== 'ensure' || live === null || (change !== 'none' && change !== 'update')) return [];
   const secrets = uncomparedSecretsOf({ address, step: item.step, desired: displayObject(desired) }, live);
@@ -199,7 +208,10 @@ async function intendAnyDestroy(base: Planning): Promise<Planning> {
   return (await import('./destroy/from-log.ts')).intendDestroyFromLog(base, stack);
 }
 
-/** A target may name a step that has left the playbook, so this check needs the log. */
+/**
+ * Throws DiagnosticError if `--target` or `--exclude` names nothing. A step may have left the playbook, so this needs
+ * the log.
+ */
 export function refuseUnknownTargets(planning: Planning): void {
   const { prepared } = planning;
   const { targets, excludes } = prepared.options;
@@ -212,7 +224,10 @@ export function refuseUnknownTargets(planning: Planning): void {
   ]);
 }
 
-/** Only the live policies tell whether a URN in `--exclude` is that of a removal. A misspelt URN would spare nothing. */
+/**
+ * Throws DiagnosticError if a URN in `--exclude` is no grant that the plan would remove: misspelt, it would spare
+ * nothing. Only the live policies tell.
+ */
 function refuseUnknownRemovals(planning: Planning, { steps, excluded }: PlanRun): void {
   const { prepared, ownership } = planning;
   const isUnread = ({ item, change }: StepRun) =>

@@ -147,6 +147,7 @@ function nothingToRollBack({ stack }: RecoverRequest): Diagnostic {
 
 const MAY_STILL_LAND = `It was not created so far. You can apply again. The request may still take effect, so it stays open until it is ${LANDING_MINUTES} minutes old.`;
 
+/** Reads the resource of an open intent, and says what became of the request and what to do next. */
 async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspection> {
   const { urn, address, operation_id, operation } = open.intent;
   const [settlement, evidence, provider] = await settleByReading(recovering, open);
@@ -340,7 +341,10 @@ function runOf({ stack, execution_id }: ProviderFact): string {
   return `${execution_id} ${stack}`;
 }
 
-/** An open delete under the digest of the resource's create is an interrupted rollback, so the creating run counts too. */
+/**
+ * The runs that left these intents open. An open delete under the digest of the resource's create is an interrupted
+ * rollback, so the creating run counts too.
+ */
 async function interruptedRuns(history: HasHistory, intents: readonly OpenIntent[]): Promise<ReadonlySet<string>> {
   const open = intents.map(({ intent }) => intent);
   const keyOf = ({ digest, urn }: IntentBody) => `${digest} ${urn}`;

@@ -12,7 +12,7 @@ import { findSubjects } from './drift/resources-to-check.ts';
 
 type ShowRequest = Omit<DriftRequest, 'stack' | 'targets' | 'excludes' | 'ignores'>;
 
-/** Throws DiagnosticError if the resource is gone or can't be read. */
+/** The resource's live values, without possible secrets. Throws DiagnosticError if it is gone or can't be read. */
 export async function readLiveValues(request: ShowRequest, claim: Owned): Promise<Json> {
   const { urn, stack } = claim;
   const selection = { stack, targets: [urn], excludes: [], overtaken: [claim] };
@@ -37,7 +37,10 @@ function valuesOf({ resource, change }: PresentObservation): JsonObject {
   return { ...objectOf(resource), ...Object.fromEntries(inputs) };
 }
 
-/** As in a plan, a variable, argument or payload that the step does not declare may be somebody's secret. */
+/**
+ * Hides what a plan would hide: also a variable, argument or payload that the step does not declare, which may be
+ * somebody's secret.
+ */
 function withoutPossibleSecrets(live: JsonObject, declared: Json, actual: Json): Json {
   const undeclared = [...undeclaredValues(live, declared, declared), ...undeclaredPayloads(live, declared)];
   return hideLike(hideAt(hideSecretPlaces(live), undeclared), [declared, actual]);

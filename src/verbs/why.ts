@@ -60,7 +60,7 @@ export function findAccess(request: AccessRequest): AccessReport {
   };
 }
 
-/** Several stacks may have searched one policy. */
+/** The grants that nobody owns, each once. Several stacks may have searched one policy. */
 function unownedIn(live: readonly FoundGrants[]): readonly UncoveredGrant[] {
   return [...new Map(live.flatMap(({ grants }) => grants).map((grant) => [grant.urn, grant])).values()];
 }
@@ -101,7 +101,10 @@ function heldByHand({ member, role, resource, condition, membership }: Uncovered
   return { holder: member, role, resource, condition, ...(membership && { group: membership.group }), ...NOBODYS };
 }
 
-/** The log has the stored address of a grant. That of a membership takes a read of its group. */
+/**
+ * The members that the cloud stores under another address. The log has that of a grant, and that of a membership takes
+ * a read of its group.
+ */
 function aliasesIn(all: readonly Held[], { catalogues, model, live }: AccessRequest): readonly Alias[] {
   const searched = (live ?? []).flatMap((found) => found.searched ?? []);
   const liveMembers = new Map(searched.flatMap(({ members = [] }) => [...members]));
@@ -145,7 +148,10 @@ function namesOf(principal: string, aliases: readonly Alias[]): readonly string[
   return [...names];
 }
 
-/** Memberships and a dataset's `access` have the bare address, and a bucket's `acl` has `user-` before it. */
+/**
+ * The ways to write the principal. Memberships and a dataset's `access` have the bare address, and a bucket's `acl` has
+ * `user-` before it.
+ */
 function spellingsOf(principal: string): readonly string[] {
   const [, type, address] = /^(?:(user|group|serviceaccount):)?([^:]+@[^:]+)$/.exec(principal) ?? [];
   if (address === undefined) return [principal];

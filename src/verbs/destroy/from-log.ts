@@ -46,7 +46,10 @@ function asError(found: Diagnostic): Diagnostic {
   return { ...found, severity: 'error' };
 }
 
-/** A cancelled job may have made a resource without recording it. Returns settlements by URN. */
+/**
+ * Finds out, by URN, what became of the stack's open creates and updates. A cancelled job may have made a resource
+ * without recording it.
+ */
 async function settleInterruptedWrites(planning: Planning, stack: string): Promise<ReadonlyMap<string, Settlement>> {
   const open = [...planning.openIntents.values()].filter(
     ({ intent }) => intent.provider_fact.stack === stack && intent.operation !== 'delete',
@@ -93,7 +96,10 @@ function unsettled(open: OpenIntent, isNamedRunning = false) {
   return blockedFailure('open_request', detail, advice`Run ${infra('recover')}, then destroy again.`);
 }
 
-/** Without a playbook's endpoint, the run may look at another cloud than the stack's. */
+/**
+ * A diagnostic for each other endpoint at which the stack owns resources. Without a playbook, the run may look at the
+ * wrong one.
+ */
 async function ownedElsewhere({ ports, prepared }: Planning, stack: string): Promise<readonly Diagnostic[]> {
   const found: Diagnostic[] = [];
   for (const target of (await ports.log.read(prepared.target)).targets.filter((one) => one !== prepared.target)) {

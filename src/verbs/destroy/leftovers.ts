@@ -78,7 +78,7 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
   };
 }
 
-/** The selection has every step that depends on a target. The steps that it leaves out count by their facts. */
+/** Returns a test for whether `--target` and `--exclude` select a resource, by the step in its fact. */
 function isSelectedBy({ skipped }: Prepared): (owned: Owned) => boolean {
   const unselected = skipped.filter(({ why }) => why.reason === 'unselected');
   const byAddress = groupBy(
@@ -110,7 +110,7 @@ async function prunedResources(planning: Planning, undeclared: Undeclared) {
   return { ...removals, pruned };
 }
 
-/** An ensure step that became a describe step still needs its resource, so no prune deletes it. */
+/** By URN, why a prune keeps each resource that a read step names: its ensure step may have become a describe step. */
 function describedResources({ prepared, ownership }: Planning): ReadonlyMap<string, Phrase> {
   const reads = [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'read');
   return new Map(

@@ -78,7 +78,7 @@ export function asDeleteSteps(base: Prepared, all: Teardowns, order: DeletionPla
   };
 }
 
-/** A read has no delete step, so its users take over its dependencies. */
+/** The step's dependencies, with those of the read steps among them. A read has no delete step to carry its order. */
 function dependenciesThroughReads({ dependsOn }: PreparedStep, { steps }: Prepared): readonly string[] {
   const all = new Set(dependsOn);
   for (const address of all) {
@@ -88,7 +88,10 @@ function dependenciesThroughReads({ dependsOn }: PreparedStep, { steps }: Prepar
   return [...all];
 }
 
-/** A resource that is deleted with its container is linked alone. Otherwise the provider would order it first. */
+/**
+ * Links the delete steps of the owned resources. One that goes with its container is linked alone, or the provider
+ * would order it first.
+ */
 function linkOwned(base: Prepared, mirrored: readonly (Teardown & { readonly step: Step })[]): Linked {
   // A pruned resource that needs no request keeps the declaration that it has.
   const owned = mirrored.filter((one) => one.owned !== null && (!one.item.isPruned || one.verdict === null));
@@ -101,7 +104,7 @@ function linkOwned(base: Prepared, mirrored: readonly (Teardown & { readonly ste
   return { items: new Map(linked.flatMap(({ items }) => [...items])), diagnostics };
 }
 
-/** A deletion waits for its dependants, and for the dependants of the contents that it takes along. */
+/** The steps that a delete waits for: its dependants, and those of the contents that it takes along. */
 function waitsFor({ item, verdict }: Teardown, all: Teardowns, dependants: Edges): readonly string[] {
   if (verdict?.kind === 'within') return [verdict.container];
   const first = new Set<string>();
@@ -135,8 +138,8 @@ function deleteStep(one: Teardown, dependsOn: readonly string[]): Step {
 }
 
 /**
- * A resource with a pending rename is deleted under its recorded name. If the names are only aliases, the playbook's is
- * used.
+ * The delete action and input for the resource, from its recorded values. Where the log's name is only an alias of the
+ * playbook's, the playbook's is used.
  */
 function removalOf({ item: { catalogue, spec, declaration }, urn, owned, tombstone }: Teardown) {
   if (urn === null) return null;
@@ -150,7 +153,7 @@ function removalOf({ item: { catalogue, spec, declaration }, urn, owned, tombsto
   return catalogue.removalOf(spec.resourceType, urn, { ...recorded, ...displayObject(Object.fromEntries(identity)) });
 }
 
-/** An unowned resource is only read, so its declaration stays as the playbook has it. */
+/** The declaration of a delete step whose resource the stack does not own. It is only read, so it stays as declared. */
 function unownedDeclaration({ catalogue, declaration, spec }: PreparedStep, step: Step): Declaration {
   const removal = catalogue.findAction(step.action, null);
   const action: ActionSpec = removal?.kind === 'delete' ? removal : { ...spec, kind: 'delete', converge: 'destroy' };

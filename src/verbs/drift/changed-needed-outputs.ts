@@ -18,7 +18,10 @@ interface OutdatedNeed {
   readonly isResult: boolean;
 }
 
-/** Without a stack's playbook, its outdated needs can only be counted. */
+/**
+ * Finds what was applied with an output of another stack that has changed since. Without a stack's playbook, such
+ * outputs are only counted.
+ */
 export async function checkNeeds(request: DriftRequest, subjects: DriftSubjects): Promise<readonly Staleness[]> {
   const { playbook } = request;
   const all = outdatedNeeds(request, subjects);

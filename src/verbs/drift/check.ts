@@ -66,7 +66,7 @@ interface Surroundings {
  */
 const LANES = 1000;
 
-/** The checks are in the order of the `selected` subjects. Their reads don't wait for the `staleResults`. */
+/** Checks the `selected` resources, and keeps their order. Their reads don't wait for the `staleResults`. */
 export async function checkSubjects(
   request: CheckRequest,
   { selected, ownership }: Pick<DriftSubjects, 'selected' | 'ownership'>,
@@ -192,7 +192,10 @@ function undeclaredDrift(
   return expected.undeclaredDrift(live.undeclared(desired), { catalogue, resourceType: owned.resourceType });
 }
 
-/** A change that many resources inherit is reported with the first of them, or by the step that declares the field. */
+/**
+ * Drops each inherited change, such as a project's SSH key, that an earlier resource reports already, or that has a
+ * step of its own.
+ */
 async function withoutRepeats(changes: readonly UnmanagedField[], { ownership, earlier }: Surroundings) {
   if (changes.every(({ of }) => of === undefined)) return changes;
   const reported = (await earlier()).flatMap(({ entry }) =>
@@ -263,13 +266,13 @@ function compare(
   return shown;
 }
 
-/** `undo` leads from the live resource to its recorded values. */
+/** Why no plain update can undo the drift. `undo` leads from the live resource to its recorded values. */
 function obstacleTo(undo: Change): DriftEntry['undoObstacle'] {
   if (hasErrors(undo.refusals)) return undo.needsOnlyRestart ? 'blocked' : 'immutable';
   return undo.dangers.some(({ kind }) => kind === 'data-loss' || kind === 'data-expiry') ? 'data-loss' : undefined;
 }
 
-/** A report only counts SSH keys, so their fingerprints stand for them. */
+/** All live fields as a report may show them, and the paths of the defaults. SSH keys appear as their fingerprints. */
 function allLiveFields({ actual, undeclared }: PresentObservation, desired: Json, filter: ReportFilter) {
   const { live = {}, settings = [], elements = [], hasDefaultAt } = undeclared?.(desired) ?? {};
   const keys = settings.filter(({ isKeyRing, keyMarks }) => isKeyRing || keyMarks);

@@ -33,7 +33,7 @@ interface Comparing {
   readonly sessions: Sessions;
 }
 
-/** `unknown` if a file or a lookup that would tell could not be read. */
+/** Whether the step differs from its last apply. `unknown` if a file or a lookup that would tell could not be read. */
 export async function isEdited(
   { access, ownership, sessions }: Comparing,
   item: PreparedStep,
@@ -90,7 +90,10 @@ function withAppliedResults(declared: Value, applied: Json): Value {
   return filled.toSorted((one, other) => placeOf(one) - placeOf(other));
 }
 
-/** A template may have left its key out. A plain reference can't, so it stays if the fact lacks its key. */
+/**
+ * `withAppliedResults` for each member. One that the fact lacks is dropped if it is a template, which may have left its
+ * key out.
+ */
 function withAppliedMembers(declared: ValueObject, applied: Json): ValueObject {
   const members = Object.entries(declared).flatMap(([key, value]) => {
     const former = memberOf(applied, key);
@@ -104,7 +107,7 @@ function hasMembers(declared: object, applied: Json): boolean {
   return Object.entries(declared).every(([key, value]) => mayEqual(value, memberOf(applied, key) ?? null));
 }
 
-/** Another step's result may be any value, and may change the place of its element in a list. */
+/** Whether the declared value may be the applied one. Another step's result may be any value, anywhere in its list. */
 function mayEqual(declared: Value, applied: Json): boolean {
   if (isUnknown(declared)) return applied !== null || declared.template !== null;
   if (isKnown(declared)) return jsonEquals(display(declared), applied);

@@ -20,7 +20,7 @@ import { remarksForPlaybook } from './remarks.ts';
 const ACCEPT = advice`To undo it, declare the field. To accept it: ${infra('adopt', PLAYBOOK, '--baseline')}`;
 const ACCEPT_ELSEWHERE = advice`To undo it, declare the field. To accept it, use the playbook that declares it: ${infra('adopt', { placeholder: '<its-playbook>' }, '--baseline')}`;
 
-/** `declaredBy` is the resource's step in the run's playbook, if the run `hasPlaybook`. */
+/** The values that the log expects of a resource. `declaredBy` is its step, if the run `hasPlaybook`. */
 export function expectationOfLog(owned: Owned | null, declaredBy: Step | undefined, hasPlaybook: boolean): Expectation {
   const baseline = owned?.memory?.baseline;
   const hint = hasPlaybook && declaredBy === undefined ? ACCEPT_ELSEWHERE : ACCEPT;

@@ -60,7 +60,7 @@ interface Undo {
 /** Unlike `PLAYBOOK`, it is never filled in with the run's own. */
 const ITS_PLAYBOOK: Word = { placeholder: '<its playbook>' };
 
-/** Null if the `listed` part of the report has nothing that a plan or an adoption deals with. */
+/** The commands that undo or accept the `listed` part of the report. Null if it has nothing that they deal with. */
 export function nextCommands(listed: DriftReport, run: DriftRun) {
   // Harmless changes get commands only where nobody can take those for the remedy of a finding.
   const isAskedFor = hasDrift(listed) ? ({ drift }: DriftEntry) => drift !== 'in_sync' : hasChange;
@@ -169,7 +169,10 @@ class Commands {
     };
   }
 
-  /** A stack whose playbook is unread gets these in place of an undo: even a target may bring a new step along. */
+  /**
+   * A `drift` command for each stack whose playbook the run has not read. Such a stack gets no undo, because even a
+   * target may bring a new step along.
+   */
   rechecking(): readonly Advice[] {
     const stacks = new Set(this.#open.filter(isPlanned).map(({ stack }) => stack));
     return [...stacks]
@@ -235,7 +238,10 @@ class Commands {
     return isUnknown || this.#undeclared(scope).length > 0 ? ['--no-prune'] : [];
   }
 
-  /** Excluding a dependency would exclude its target too, so a plan can spare only hidden removals. */
+  /**
+   * A plan for the `targets` that leaves as much else alone as it can. It can't exclude a dependency, which would
+   * exclude its target too.
+   */
   #sparingPlan(scope: Scope, words: readonly Word[], targets: readonly string[]): Undo {
     const members = this.#membersOf(scope);
     const reached =
@@ -274,7 +280,7 @@ class Commands {
     return this.#run.stacks.has(stack) || this.#run.rechecked.has(stack);
   }
 
-  /** An untracked resource is a finding too, but nobody has applied its step. */
+  /** Whether the advised plan is meant for this step's finding. It is not for an untracked resource. */
   #isUndone(member: Member): boolean {
     return this.#isOpen(member) && member.entry?.drift !== 'untracked';
   }
@@ -290,7 +296,7 @@ class Commands {
     return !this.#isOpen(member) && (entry.drift !== 'in_sync' || entry.unmanaged_fields.length > 0);
   }
 
-  /** Null if a plan leaves the dependency as it is. `--revert` covers only the targets. */
+  /** How the advised plan would change a dependency of its targets. Null if it leaves that as it is. */
   #asApplied(member: Member): AppliedDependency | null {
     const { urn, entry, isEdited } = member;
     if (urn === null || entry?.isEnforced === false) return null;
@@ -318,7 +324,7 @@ class Commands {
     return scope === null ? this.#run.stacks.has(stack) : stack === scope;
   }
 
-  /** Undefined for a resource whose step has left the run's playbook. */
+  /** The word for `--target`: the step's address, or the URN without a playbook. Undefined for a removed step. */
   #nameOf({ stack, step, urn }: DriftEntry): string | undefined {
     return this.#isRead(stack) ? step?.address : urn;
   }
@@ -351,7 +357,7 @@ function isUncreated({ entry, isNew = false }: Member): boolean {
   return entry === undefined ? isNew : entry.drift === 'not_managed';
 }
 
-/** An edit of the step may have ended the obstacle, as by declaring a table's new column. */
+/** Whether no update can undo the drift. An edit of the step may have ended that, as by declaring a new column. */
 function isImmutable({ entry, isEdited }: Member): boolean {
   return entry?.undoObstacle === 'immutable' && entry.isEnforced !== false && isEdited !== true;
 }
@@ -370,7 +376,7 @@ function reachedFrom(targets: readonly string[], members: readonly Member[]): re
   return members.filter(({ name }) => reached.has(name));
 }
 
-/** A command for one stack takes that stack's own addresses. */
+/** The `--target` and `--exclude` flags. A command for one stack takes that stack's own addresses. */
 function selectionWords(scope: Scope, targets: readonly string[], excludes: readonly string[]): readonly Word[] {
   const flags = (flag: string, names: readonly string[]) =>
     [...new Set(names)].flatMap((name) => [flag, (scope !== null && withinStack(name, scope)) || name]);
@@ -421,7 +427,10 @@ function hasChange(entry: DriftEntry): boolean {
   return entry.fields.length > 0 || entry.hasStaleResult === true || hasUndeclaredChange(entry);
 }
 
-/** An adoption leaves a stale result as it is. */
+/**
+ * Whether an adoption would accept any of the entry's changes. It accepts no stale result, and no value that the log
+ * can't hold.
+ */
 function hasAcceptableChange(entry: DriftEntry): boolean {
   const { unloggablePaths = [] } = entry;
   const declared = unignored(

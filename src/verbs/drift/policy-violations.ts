@@ -16,7 +16,7 @@ interface Judging {
   readonly hidesFreeText?: boolean;
 }
 
-/** A live resource is held to the policies for creates and for updates. It is its own `oldResource`. */
+/** Judges a live resource by the policies for creates and for updates. It is its own `oldResource`. */
 export async function violationsOf(
   { policies, hidesFreeText }: Judging,
   checked: Checked,

@@ -28,7 +28,7 @@ interface Checked {
   readonly resource: Json;
 }
 
-/** By URN. `checks` are in the order of `selected`. */
+/** The price of each drifted resource's change, by URN. `checks` are in the order of `selected`. */
 export async function pricesOfDrift(
   { prices, state }: CheckRequest,
   selected: readonly DriftSubject[],
@@ -80,7 +80,7 @@ function subjectOf(
   };
 }
 
-/** By path. A baseline may have only the fingerprint of a former value. */
+/** Each changed field's value before the change, by path. It is hidden if a baseline has only its fingerprint. */
 function formerValues({ live, unmanaged }: Modified, diff: Diff): ReadonlyMap<string, Json> {
   return new Map([
     ...unmanaged.map(({ path, before, wasSet }) => [path, before ?? (wasSet ? REDACTED : null)] as const),
@@ -94,7 +94,7 @@ function withValues(fields: JsonObject, values: ReadonlyMap<string, Json>, appli
   return objectOf(all);
 }
 
-/** Null takes an element away. `applied` is the holder as it was last applied. */
+/** The `holder` with `value` at the path. Null takes an element away. `applied` is the holder as last applied. */
 function replaced(holder: Json, [segment, ...rest]: readonly string[], value: Json, applied: Json = null): Json {
   if (segment === undefined) return value;
   if (!segment.startsWith('[')) {
@@ -110,7 +110,7 @@ function replaced(holder: Json, [segment, ...rest]: readonly string[], value: Js
   return items.toSpliced(at === -1 ? items.length : at, 1, ...(element === null ? [] : [element]));
 }
 
-/** A report's path names an element by its position or its key: `containers[app]`. */
+/** The index of the element that a path names by its position or its key, as in `containers[app]`. */
 function positionIn(items: readonly Json[], segment: string): number {
   const key = segment.slice(1, -1);
   return isPosition(key) ? Number(key) : items.findIndex((item) => Object.values(objectOf(item)).includes(key));

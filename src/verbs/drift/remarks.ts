@@ -56,7 +56,7 @@ export function remarksForPlaybook(
   return remarks;
 }
 
-/** No command of infra's mends a resource of Terraform's, so a hint that has one is left out. */
+/** The read's warnings, without the hints that have a command of infra's: none mends Terraform's resource. */
 export function remarksForTerraform({ warnings }: PresentObservation): readonly Diagnostic[] {
   const mends = (part: Advice[number]) => typeof part === 'object' && 'verb' in part && part.verb !== 'doctor';
   return warnings

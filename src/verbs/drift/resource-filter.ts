@@ -40,7 +40,7 @@ export function filterOf(
   };
 }
 
-/** A hint that quotes a hidden text can't be followed without it. */
+/** The remark without hidden texts. A hint that quotes one is dropped, because it can't be followed without it. */
 export function shownRemark(remark: Diagnostic, { sentence }: ReportFilter): Diagnostic {
   const shown = scrubbed(remark, sentence);
   return hintText(shown.hint ?? '') === hintText(remark.hint ?? '') ? shown : { ...shown, hint: null };

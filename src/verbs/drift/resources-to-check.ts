@@ -93,7 +93,10 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
   };
 }
 
-/** Only the stored entry tells whether there are any: `owned` also hides the values that have moved into a secret. */
+/**
+ * The entry without the placeholders that an old adoption may have logged. Only the stored entry tells whether it has
+ * any: `owned` also hides the values that have moved into a secret.
+ */
 function withLoggedValues({ catalogues, state }: DriftRequest, owned: Owned, desired: ValueObject | undefined): Owned {
   if (!mayHavePlaceholders(owned)) return owned;
   const traits = catalogues.get(owned.provider)?.traitsOf(owned.resourceType) ?? {};

@@ -43,12 +43,15 @@ export function shownEntry(entry: DriftEntry, filter: ReportFilter, sensitive: r
   return ENTRY(withValues, { filter: { ...filter, value: UNFILTERED.value }, sensitive });
 }
 
-/** A URN or an address may have a copy too, so this comes last, when nothing is looked up by them any more. */
+/**
+ * Hides the copies of secrets in the whole entry. Call it last: it may change the URN and the address, by which entries
+ * are looked up.
+ */
 export function entryWithoutCopies(entry: DriftEntry, copies: (text: string) => string): DriftEntry {
   return ENTRY(entry, { ...NOTHING, copies });
 }
 
-/** Two hidden values look alike, so only leaves can tell which of them differ. */
+/** Adds leaves for each differing field with hidden values. Those look alike, so only leaves tell which differ. */
 function withLeavesOfHidden(entry: DriftEntry, filter: ReportFilter): DriftEntry {
   const { diff, leaves = [] } = entry;
   const further = Object.entries(diff)
@@ -60,7 +63,7 @@ function withLeavesOfHidden(entry: DriftEntry, filter: ReportFilter): DriftEntry
   return { ...entry, leaves: [...leaves, ...further] };
 }
 
-/** A path may name an element or an entry of a sensitive field, so it ends at that field. */
+/** The path, cut off at a sensitive field, whose elements and entries must not be named. */
 export function shownPath(path: string, sensitive: readonly string[]): string {
   return sensitive.find((one) => isAtOrBelow(withoutPositions(path), one)) ?? path;
 }

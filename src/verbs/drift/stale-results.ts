@@ -131,14 +131,14 @@ async function changedUses(live: LiveSteps, declared: Value, applied: Json) {
   });
 }
 
-/** A step whose waiting edit issues a new version or key hides the results of its present one. They have not changed. */
+/** Whether the referred step's results could be read. A pending edit that issues a new version or key hides them. */
 function hasResults({ results }: LiveSteps, { address }: Reference): boolean {
   return results.has(address) && !jsonEquals(results.get(address)?.data['resource'], {});
 }
 
 /**
- * A computed value need not contain its result, and the log has neither the result nor the template. So an edit of the
- * playbook looks like a new result, unless the value has gained a word of that result.
+ * Whether the new result explains the changed value. For a plain reference it does. A template may have been edited
+ * instead, so there the value must have gained a word of the result.
  */
 function explainsChange(live: LiveSteps, { reference, keys, written, isComputed }: Use, wanted: Json): boolean {
   const result = resultAt(live.results.get(reference.address), reference.path);
@@ -166,7 +166,7 @@ function usesIn(declared: Value, written: Json, keys: Keys = []): readonly Use[]
   });
 }
 
-/** `10.0.0.1` is not in `10.0.0.12`. */
+/** Whether the text has `word` as a whole word: `10.0.0.1` is not in `10.0.0.12`. */
 function hasWord(text: string, word: string): boolean {
   const [before = '', after] = text.split(word);
   return text === word || (word !== '' && after !== undefined && !/\w$/.test(before) && !/^\w/.test(after));
@@ -185,8 +185,8 @@ function leavesOf(value: Json): readonly string[] {
 const IP_ADDRESS = /^(?:(?:\d{1,3}\.){3}\d{1,3}|[\da-f]{1,4}(?::[\da-f]{0,4}){2,7})(?=$|\/(?:32|128)$)/i;
 
 /**
- * Without a step, the log tells whose results a resource took, but not which. Addresses are the results that change
- * while their resource stays. So it is in doubt if it has an address, and a source has only other ones.
+ * Whether a resource without a step may have an outdated IP address: it has one, and a resource whose result it took
+ * has only others.
  */
 export function mayHaveOldAddress({ resultsOf = [], lastDesired }: Owned, liveOf: (urn: string) => Json): boolean {
   const addressesIn = (value: Json) => leavesOf(value).flatMap((leaf) => IP_ADDRESS.exec(leaf)?.[0] ?? []);

@@ -86,7 +86,7 @@ export class TerraformClaims {
     return main && { ...main, ...(others.length > 0 && { also_in: others }), ...this.lockOf([main, ...others]) };
   }
 
-  /** A part's address stands for its parent only if no state has that. */
+  /** The resource's addresses in the states. A part's address stands for its parent only if no state has that. */
   addressesOf(urn: string): readonly string[] {
     const claims = [this.#byKey.get(this.keyOf(urn)) ?? this.#forbiddenBy.get(urn) ?? []].flat();
     const own = claims.filter((one) => !('owned' in one && one.isOfParent));
@@ -114,7 +114,10 @@ export class TerraformClaims {
     this.#forbiddenBy.set(urn, exclusive);
   }
 
-  /** The address, unless it also stands for other members, hidden keys or another workspace's resource. Then the URN. */
+  /**
+   * The name for an `ignore` entry: the address, or the URN if that also stands for other members, hidden keys or
+   * another workspace's resource.
+   */
   soleNameOf({ place: { address }, owned: { urn }, isOfParent }: StateClaim): string {
     if (isOfParent || withShownKeys(address) !== address) return urn;
     return this.#byAddress.get(address)?.every((one) => 'owned' in one && one.owned.urn === urn) ? address : urn;
@@ -125,7 +128,7 @@ export class TerraformClaims {
   }
 }
 
-/** Of several claims on one resource, the one that says most comes first. */
+/** Ranks a claim by how much it says of its resource. */
 function detailOf({ isCompared, stored }: StateClaim): number {
   return 2 * Number(isCompared) + Number(stored !== null);
 }
@@ -134,7 +137,7 @@ function distinctClaims([first, ...others]: readonly StateClaim[]): readonly Sta
   return first ? [first, ...others.filter((claim) => !jsonEquals(valuesOf(claim), valuesOf(first)))] : [];
 }
 
-/** The versions of a secret differ only in their ids. */
+/** The values by which two claims on one resource differ. A secret's versions differ only in their id. */
 function valuesOf({ owned }: StateClaim): Json {
   return [owned.lastDesired, owned.resourceId];
 }
@@ -184,7 +187,7 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
   };
 }
 
-/** Of a resource that states have with different values, the gravest verdict is reported. */
+/** Ranks an entry by gravity. Of a resource that states have with different values, the gravest is reported. */
 function weightOf({ drift, ignored, dangers = [], unmanaged_fields }: DriftEntry): number {
   const isFinding = drift !== 'in_sync' && ignored === null;
   return 4 * Number(isFinding) + 2 * Number(dangers.length > 0) + Number(unmanaged_fields.length > 0);
@@ -232,7 +235,7 @@ function findExtraMembers(request: CheckRequest, claims: TerraformClaims) {
   return Promise.all([...byReader.values()].map((same) => extraMembersOf(same, request, claims)));
 }
 
-/** One reader serves all these `exclusives`. */
+/** The live members that these bindings and policies don't allow. They must all share one reader. */
 async function extraMembersOf(exclusives: readonly Exclusive[], request: CheckRequest, claims: TerraformClaims) {
   const { provider = '', settings } = exclusives[0] ?? {};
   const own = request.authOf(UNSCOPED, provider);
@@ -261,7 +264,7 @@ async function extraMembersOf(exclusives: readonly Exclusive[], request: CheckRe
   return { grants, diagnostics: failures, spentIgnores: spentIgnores(request, found) };
 }
 
-/** Terraform has a binding for each condition of a role. */
+/** Whether the binding or policy decides this grant. Terraform has a binding for each condition of a role. */
 function covers({ role, desired }: Exclusive, grant: UncoveredGrant): boolean {
   const conditionOf = (condition: Json | undefined) =>
     canonicalJson(['title', 'expression'].map((key) => textAt(objectOf(condition), key)));

@@ -22,7 +22,10 @@ import { uncheckedGrants, uncoveredGrant } from '../../providers/watcher-port.ts
 import { withFoundGrants } from '../watching/grants.ts';
 import type { DriftRequest } from './request.ts';
 
-/** `sessions` are those of the comparison, so that each policy is read once. */
+/**
+ * Adds the grants that an authoritative step does not allow. It shares the comparison's `sessions`, so that each policy
+ * is read once.
+ */
 export async function withUnallowedGrants(request: DriftRequest, report: DriftReport, sessions: Sessions) {
   const { playbook } = request;
   if (playbook === null || !playbook.steps.some(isAuthoritative)) return report;
@@ -34,7 +37,7 @@ export async function withUnallowedGrants(request: DriftRequest, report: DriftRe
   return { ...withFoundGrants(request, report, [{ ...found, diagnostics }]), unallowed };
 }
 
-/** The log tells that a step was authoritative, but only its playbook tells whom it allows. */
+/** Adds a gap for the authoritative steps in the log whose playbook the run lacks. Only that tells whom they allow. */
 export function withUnreadAuthority({ state }: DriftRequest, report: DriftReport): DriftReport {
   const removed = new Set(report.undeclared.map(({ urn }) => urn));
   const stacks = report.resources

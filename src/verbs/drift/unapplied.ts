@@ -94,7 +94,7 @@ function withEntries({ report, catalogues }: Comparison, steps: readonly PlanSte
   });
 }
 
-/** The first rule that fits decides. Null if the step is no finding. */
+/** Whether a planned step is an unapplied change, is ignored, or could not be planned. Null if it is no finding. */
 function judgeStep(comparison: Comparison, compared: Compared): Verdict | null {
   const { step, stack, filter } = compared;
   const { address, change } = step;
@@ -125,7 +125,7 @@ function hasDrift({ entries }: Compared, ...verdicts: readonly DriftEntry['drift
   return entries.some(({ drift }) => verdicts.includes(drift));
 }
 
-/** It gets no cause if `drift` reports the resource as unread already. */
+/** The verdict for a step that could not be planned. It has no cause if `drift` reports the resource as unread. */
 function failedToPlan(compared: Compared, cause: Diagnostic | undefined): Verdict {
   const { step, stack, filter } = compared;
   const why = cause === undefined ? 'The resource could not be read.' : filter.sentence(causeText(cause));
@@ -153,7 +153,10 @@ function isPendingWork(step: PlanStep): boolean {
   return hasPendingWrite(step) || step.change === 'adopt' || changesOwnership(step);
 }
 
-/** Its protection counts too. Earlier releases did not record that a `protect: false` was removed. */
+/**
+ * Whether the step records a new owner or protection. A removed `protect: false` does not count: earlier releases did
+ * not record that.
+ */
 function changesOwnership({ record, isRoutineRecord, endsOptOut }: PlanStep): boolean {
   return record !== null && !isRoutineRecord && !(endsOptOut && record === 'protect');
 }
@@ -168,7 +171,7 @@ function revokedBy(catalogues: Catalogues, step: PlanStep): Access | undefined {
   return [step.recorded, step.desired].flatMap((values) => accessIn(objectOf(values)))[0];
 }
 
-/** `drift` reports or ignores a grant that no stack owns. No entry of `ignore` hides the revocation of an owned one. */
+/** Whether `drift` reports or ignores the grant already, as one that no stack owns. */
 function isUnownedGrant(comparison: Comparison, { step: { urn }, entries }: Compared): boolean {
   if (urn === null) return false;
   const isReported = comparison.report.grants?.some((grant) => grant.urn === urn) === true;
@@ -217,7 +220,10 @@ function found(
   };
 }
 
-/** A value that only the apply will know comes from a step, which is a finding itself. */
+/**
+ * The verdict on an output that an apply would publish. Null if `drift` reports it, or if its value waits for a step,
+ * which is a finding itself.
+ */
 function judgeOutput(
   comparison: Comparison,
   { stack, name, change, before, after, unknown }: OutputChange,

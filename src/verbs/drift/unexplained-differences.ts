@@ -18,7 +18,7 @@ export interface Compared {
   readonly filter: ReportFilter;
 }
 
-/** Their values are not filtered yet. */
+/** The step's differences that `drift` does not explain, with values that are not filtered yet. */
 export function unexplainedDifferences({ step, entries, awaitsMissing, filter }: Compared): readonly LeafDiff[] {
   const drifted = entries.flatMap((entry) => differencesOf(entry));
   const driftedPaths = [...drifted, ...entries.flatMap(({ unmanaged_fields }) => unmanaged_fields)].map(({ path }) =>

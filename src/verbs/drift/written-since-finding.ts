@@ -34,7 +34,7 @@ export async function writtenSince(
   return new Map([...groupBy(changes, ({ urn }) => urn)].map(([urn, own]) => [urn, writtenBy(own)]));
 }
 
-/** Our ids are the run's start in milliseconds, with three more digits. Another tool's run counts as the oldest. */
+/** The run's start in milliseconds. Our ids are that with three more digits; another tool's run counts as oldest. */
 function startOf(run: ExecutionId): number {
   return typeof run === 'number' ? run / 1000 : 0;
 }

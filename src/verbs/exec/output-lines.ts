@@ -59,7 +59,7 @@ export function execLine(run: StepRun, execution: Execution): ExecLine {
   return { step: run.address, status: 'error', data: common, error: { kind: errorKind(why), code: why.code, message } };
 }
 
-/** A plain string, unless the hint has a command. */
+/** The detail followed by the hint: a plain string, unless the hint has a command. */
 function withHint(detail: string, hint: Hint | null): Hint {
   if (hint === null) return detail;
   return typeof hint === 'string' ? `${detail} ${hint}` : advice`${detail} ${hint}`;
@@ -223,7 +223,7 @@ function callOf(run: StepRun, request: PlannedRequest | undefined): Json {
 }
 
 /**
- * A generic kind's secrets are redacted already by its table, which also knows harmless names such as
+ * The value without its secrets. A generic kind hides them by their place, and so spares harmless names such as
  * `dnsAuthorizations`.
  */
 function hidden({ item }: StepRun, value: Json): Json {

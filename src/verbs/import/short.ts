@@ -13,7 +13,7 @@ import { placed } from './terraform/loops.ts';
 
 const ABOUT_VALUES = 'For another environment, give another --stack, and other values by --workload or --set.';
 
-/** With variables, and with a stack that `--stack` can replace. One section needs no heading. */
+/** The playbook with variables, and with a stack that `--stack` can replace. A single section loses its heading. */
 export function inShortForm(
   playbook: PlaybookText,
   short: Pick<Shortened<unknown>, 'workload' | 'defaults'>,
@@ -39,14 +39,14 @@ export function inShortForm(
   };
 }
 
-/** `subnet default`, then with each further title, then with all of them. */
+/** The step's possible names, best first: `subnet default`, then with each further title, then with all of them. */
 export function titledNames({ noun, titles }: StepWords): string[] {
   const [own = '', ...outer] = titles;
   const first = withNoun(noun, own);
   return [first, ...[...outer, outer.join(' ')].filter((one) => one.trim()).map((one) => `${first} ${one}`)];
 }
 
-/** The noun is not repeated: the subnet `web-subnet` is `web subnet`. */
+/** The title after its noun, as in `subnet default`. A title that has the noun already stays as it is. */
 export function withNoun(noun: string, title: string): string {
   const stem = noun.replace(/.* |(y|ies|s)$/g, '');
   return new RegExp(`(^|[^a-z])${stem.replace(/\W/g, '')}(y|ies|e?s|\\d*)($|[^a-z])`, 'i').test(title)

@@ -117,6 +117,7 @@ async function acceptedTranslation(request: TerraformImport) {
   }
 }
 
+/** The key of each step that the draft's `diagnostics` refuse, with the reason. Throws for an error of no step. */
 function refusedIn(draft: string, steps: readonly TranslationStep[], diagnostics: readonly Diagnostic[]) {
   const starts = draft.split('\n').flatMap((line, index) => (line.startsWith('  - step:') ? index + 1 : []));
   return diagnostics.filter(isError).map(({ source, detail, code, urn }) => {
@@ -126,7 +127,10 @@ function refusedIn(draft: string, steps: readonly TranslationStep[], diagnostics
   });
 }
 
-/** The first provider that has steps gives the playbook's defaults. The steps of another one carry their own. */
+/**
+ * Joins the providers' translations. The first that has steps gives the playbook's defaults, and the steps of another
+ * one carry their own.
+ */
 function combined(sources: readonly TerraformSource[], refusals: ReadonlyMap<string, string>): Combined {
   const parts = sources.map(({ provider, translate, connection }) => {
     const part = translate(refusals);

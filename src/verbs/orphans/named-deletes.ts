@@ -64,6 +64,7 @@ export interface OwnOrphans {
   couldGo(users: readonly Owned[]): Promise<readonly Owned[]>;
 }
 
+/** Decides which of the named unmanaged resources go, and in what order. `own` are the stack's orphans. */
 export async function planNamedDeletes(request: NamedRequest, own: OwnOrphans, link: Link): Promise<NamedDeletes> {
   const { uses } = request;
   const targets = new Set<string | null>(request.targets);
@@ -83,7 +84,10 @@ export async function planNamedDeletes(request: NamedRequest, own: OwnOrphans, l
 const needsImport = ({ ownership }: UnmanagedUses, { owned }: Unowned) =>
   Boolean(ownership.catalogueOf(owned.urn)?.labels);
 
-/** `needed` are those of the kept resources that stay for a user, or for their contents. */
+/**
+ * Splits the named resources into those that go and those that are kept. `needed` are the kept ones that stay for a
+ * user, or for their contents.
+ */
 async function sortOut(uses: UnmanagedUses, rules: NamedRules, named: readonly Unowned[], orphans: readonly Owned[]) {
   const kept = new Map<Unowned, Hint>();
   const needed: Unowned[] = [];
@@ -159,7 +163,7 @@ function reasonsOf(all: readonly Unowned[], rule: (one: Unowned) => Hint | null)
   return reasons;
 }
 
-/** Why no finding of this report is surely without an owner. */
+/** Null if the run knows all owners. Otherwise, why any finding of this report may have one. */
 function whyOwnersAreUnknown({ uses, report, isLogLocked }: NamedRequest): string | null {
   const { log, unreadPlaybook } = uses.owners;
   if (log.diagnostics.some(({ unread }) => unread?.hidesFacts)) return 'a part of the event log could not be read';
@@ -248,7 +252,10 @@ class NamedRules {
     return reader === undefined ? null : `the step ${nameOf(reader)} reads it, or may`;
   }
 
-  /** If the cloud chooses the name, any resource of the kind may be the one. */
+  /**
+   * Why an unfinished create may have made the resource. If the cloud chooses the name, any resource of the kind may be
+   * the one.
+   */
   #whyUnfinished({ provider, resourceType }: Owned, isSame: (urn: string) => boolean): Hint | null {
     const { graph, ownership } = this.#request.uses;
     const { isNamedByCloud } = ownership.catalogues.get(provider)?.traitsOf(resourceType) ?? {};
@@ -302,7 +309,7 @@ function whyStillNeeded(uses: UnmanagedUses, one: Unowned, senders: Senders): Hi
   return inner === undefined ? null : sentence`it must be empty, and ${mention(inner.urn)} stays in it`;
 }
 
-/** Applies the rules that all ways of deleting share, such as the cloud's own protection. */
+/** The resources that the rules of all deletes keep, such as the cloud's own protection, each with its reason. */
 async function retained(uses: UnmanagedUses, going: readonly Unowned[], senders: Senders) {
   const { ownership, graph, unowned } = uses;
   const own = new Set(going.map(({ key }) => key));

@@ -143,7 +143,7 @@ export async function withNamedOrphans(
   };
 }
 
-/** The way to end a hold whose reason alone shows none. */
+/** A warning that says how to free a kept orphan, if its reason alone does not. */
 function howToRelease(request: CleanUpRequest, urn: string, outcome: Outcome): readonly Diagnostic[] {
   if (outcome.kind !== 'keep') return [];
   const { kind, why, user } = outcome.reason;
@@ -166,7 +166,7 @@ function howToRelease(request: CleanUpRequest, urn: string, outcome: Outcome): r
   return [diagnostic('PROTECTED', sentence`It stays: ${phraseSentence(why)}.`, { severity: 'warning', urn, hint })];
 }
 
-/** Null for a resource that gets a delete step. If it is gone, that step records so. */
+/** Why the orphan gets no delete step. Null if it gets one, as does one that is gone: its step records that. */
 function whyWithoutStep(outcome: Outcome, owned: Owned | null): Hint | null {
   if (outcome.kind === 'keep') return phraseSentence(outcome.reason.why);
   if (outcome.kind === 'release') return phraseSentence(outcome.why);
@@ -179,7 +179,10 @@ function shortIdOf({ resourceId, urn }: Owned): string {
   return (resourceId ?? urn).replace(/.*[/:]/, '').replace(/@.*/, '');
 }
 
-/** `earlier` has, by URN, the resources that must be deleted first. The `unmanaged` get a kind and an id, if that is unique. */
+/**
+ * The delete steps with their names, dependants first. `earlier` has, by URN, the resources that must go before. The
+ * `unmanaged` are named by kind and id, if that is unique.
+ */
 function namedInOrder(
   removals: readonly Removal[],
   earlier: Edges,

@@ -105,7 +105,7 @@ async function cleanUpOf(request: Request, options: CleanUpOptions, found: RunFi
   return withNamedOrphans(ofStack, { ...options, ...ignoring, uses, isLogLocked, report, couldGo });
 }
 
-/** A database server's delete asks for a final backup, where the cloud offers one. `backedUp` has those servers' URNs. */
+/** Has each database server's delete ask for a final backup, if the cloud offers one. `backedUp` has their URNs. */
 function withFinalBackups(cleanUp: CleanUp, { catalogues }: CleanUpOptions, own: FoundOrphans | null) {
   const unmanaged = new Map(cleanUp.named?.map(({ owned, live }) => [owned.urn, live]));
   const backedUp: string[] = [];

@@ -64,7 +64,10 @@ export interface OrphansRun extends WatchOptions, UnmanagedRequest {
   withCommands(report: OrphansReport): Promise<OrphansReport>;
 }
 
-/** The states' secrets are hidden last: earlier stages need the real names, and a completed command may quote one. */
+/**
+ * Checks each stack, joins the reports, and plans any clean-up. The states' secrets are hidden last: earlier stages
+ * need the real names, and a completed command may quote one.
+ */
 export async function runOrphans(run: OrphansRun): Promise<{ report: OrphansReport; removal: Removal | null }> {
   const { state, stacks, terraform, cleanUp } = run;
   const secrets = terraform?.secrets ?? [];

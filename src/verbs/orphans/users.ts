@@ -187,7 +187,9 @@ export class UnmanagedUses {
     return findingsOfUnmanaged(found).map(({ hash }) => this.#known.get(hash))[0];
   }
 
-  /** A user with an owner has ended once no stack or state has it. */
+  /**
+   * The users that the finding had in the last report. One with an owner counts only while a stack or a state has it.
+   */
   #earlierUsers(found: FoundResource): readonly KnownUser[] {
     return (this.#earlier(found)?.users ?? []).flatMap((user) => {
       const key = this.ownership.keyOf(user.urn ?? '');
@@ -207,7 +209,7 @@ export class UnmanagedUses {
     return !usage.hasUnseenUsers && ![null, owned.provider].some((cloud) => this.#unread.get(cloud)?.some(mayHideUser));
   }
 
-  /** Lists alone miss the users of most kinds. */
+  /** Why the resource's users are unknown, if the cloud's index of all kinds was not searched: lists miss most. */
   whyUnsearched({ owned }: Unowned): Hint | null {
     const list = this.#unsearched.find(({ provider }) => provider === null || provider === owned.provider);
     return list?.remedy ?? null;
@@ -263,7 +265,10 @@ export class UnmanagedUses {
     }
   }
 
-  /** A manager answers for what it has made. A grant keeps its own name, and ends with the resource that it goes with. */
+  /**
+   * The user as a report names it: the step or resource that answers for it, or else itself. A grant keeps its own
+   * name, and ends with the resource that it goes with.
+   */
   #nameOf({ resource: { urn }, ownedAs = urn, name, grant, goesWith, isOutside }: LiveUser): KnownUser {
     const own = this.ownership.keyOf(ownedAs);
     const key = goesWith === undefined ? own : this.ownership.keyOf(goesWith);
@@ -306,7 +311,7 @@ function holderOfStep({ spec, step, stack, declaration }: LinkedStep): Holder | 
   return { resource, user: { key: null, urn, stack: shownStack(stack ?? step.stack), address: localAddress(step) } };
 }
 
-/** A bucket may take either protocol, so the URL's scheme does not tell its cloud. */
+/** A bucket that this run reads, as a user. It may take either protocol, so its URL does not tell its cloud. */
 function holderOfBucket({ name, url, holds }: BucketInUse): Holder {
   const user = { key: null, urn: null, stack: null, address: url, text: `${holds} in ${url}` };
   return { resource: withTexts(null, [`gs://${name}`]), user };
@@ -321,7 +326,7 @@ function shownStack(stack: string | null = null): string | null {
   return stack === NOBODY || stack === UNSCOPED ? null : stack;
 }
 
-/** A resource may count as declared and as last applied. Those with an owner come first. */
+/** Each user once, though it may count as declared and as last applied. Those with an owner come first. */
 export function distinctUsers(users: readonly KnownUser[]): readonly ResourceUser[] {
   const byName = new Map<string, ResourceUser>();
   const urns = new Set<string | null>();

@@ -41,7 +41,7 @@ export interface Inquiry extends AuthorQuestion {
 
 type Inquiries = ReadonlyMap<Authored, Inquiry>;
 
-/** `drift --who`. A resource that is unchecked, or has no change at all, is no finding. */
+/** `drift --who`: adds the authors to each changed, missing or untracked resource, and to each grant. */
 export async function withDriftAuthors(
   request: CheckRequest | DriftRequest,
   report: DriftReport,
@@ -89,7 +89,7 @@ export async function withDriftAuthors(
   };
 }
 
-/** Stays the same when a report marks the entry. */
+/** Identifies an unmanaged resource. It stays the same when a report marks the entry. */
 export function inquiryKey({ urn, kind, name, cloudId }: UnmanagedEntry): string {
   return JSON.stringify([urn, kind, name, cloudId]);
 }
@@ -125,14 +125,14 @@ export async function withOrphanAuthors(
   };
 }
 
-/** The authors of a known resource need not be those of its new grants. */
+/** The inquiries about the grants that a known resource has gained. Their authors need not be its own. */
 function aboutNewGrants({ dangers = [], knownDangers }: UnmanagedEntry, ofResource: Inquiry | null): Inquiries {
   if (knownDangers === undefined || ofResource === null) return new Map();
   const added = dangers.filter((danger) => !knownDangers.includes(danger));
   return inquiries(added, ({ grant }) => (grant ? { ...ofResource, finding: { about: 'grant', ...grant } } : null));
 }
 
-/** A known finding costs no search. */
+/** The inquiry for each new finding. A known one costs no search. */
 function inquiries<T extends Authored & Known>(
   findings: readonly T[],
   inquiryOf: (finding: T) => Inquiry | null,
@@ -239,7 +239,7 @@ function unasked({ finding }: Inquiry, reader: OpenedReader): AuthorAnswer {
   return { kind: 'unread', place, why };
 }
 
-/** The finding keeps the authors that it had in the last report. */
+/** The finding's authors: those of the answer, and those that it had in the last report. */
 function authorsOf(
   { changed_by: earlier }: Authored,
   { counts }: Inquiry,

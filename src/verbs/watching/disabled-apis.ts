@@ -6,13 +6,16 @@ import type { CheckRequest } from '../drift/request.ts';
 const UNREAD = "Some resources can't be read until their APIs are enabled.";
 const OF_SEARCH = 'The command also enables the APIs that orphans --unmanaged needs.';
 
-/** A resource's entry has only the words of its failed read. This warning carries the remedy, if an API is off. */
+/** A warning with the command that enables the API, if that is why a read failed. An entry has no hint. */
 export function disabledApiWarning(why: Diagnostic): readonly Diagnostic[] {
   if (enablingIn(why) === undefined) return [];
   return [diagnostic('API_DISABLED', UNREAD, { severity: 'warning', hint: why.hint })];
 }
 
-/** `orphans --unmanaged` usually follows. If the user must enable APIs anyway, one command should serve both. */
+/**
+ * If the user must enable APIs anyway, adds those that `orphans --unmanaged` needs, which usually follows. One command
+ * then serves both.
+ */
 export async function withApisOfSearch(
   { readers, authOf, state }: CheckRequest,
   provider: string,
@@ -31,7 +34,7 @@ export async function withApisOfSearch(
   ];
 }
 
-/** Reads, searches and audit logs may each lack APIs in a project. The first to say so gets one command for all. */
+/** Joins the commands that enable APIs into one for each project, in the first diagnostic that has one. */
 export function withOneEnableCommand(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const byProject = groupBy(diagnostics, (one) => enablingIn(one)?.project);
   return diagnostics.flatMap((one) => {

@@ -53,7 +53,7 @@ export function byReader(shares: readonly Share[]) {
   );
 }
 
-/** On every cloud. Throws DiagnosticError if none of them can be asked. */
+/** Searches every cloud for grants that nobody owns. Throws DiagnosticError if none of them can be asked. */
 export async function findGrants(shares: readonly Share[], query: RunQuery): Promise<FoundGrants> {
   const groups = await Promise.all(
     byReader(shares).map(async ({ owned, reader }) => ({ owned, opened: await reader })),
@@ -89,7 +89,10 @@ export function joinModels(ofLog: OwnershipModel, foreign: OwnershipModel | unde
   return foreign === undefined ? ofLog : { ...ofLog, owned: new Map([...foreign.owned, ...ofLog.owned]) };
 }
 
-/** Steps of several folders may grant on one resource. The reader that knows the resource's owner wins. */
+/**
+ * Each grant once, though steps of several folders may grant on one resource. The reader that knows the resource's
+ * owner wins.
+ */
 function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
   const same = groupBy(grants, ({ resource, role, member, condition }) =>
     JSON.stringify([resource, role, member, condition]),
@@ -97,7 +100,7 @@ function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
   return [...same.values()].flatMap((all) => all.find(({ holder }) => holder !== null) ?? all.slice(0, 1));
 }
 
-/** Without `--grants`, drift reads only the grants that steps declare. */
+/** Adds the gap of a run without `--grants`, which reads only the grants that steps declare. */
 export function withoutGrants({ state }: CloudRequest, report: DriftReport): DriftReport {
   const grants = report.resources.filter(({ urn }) => state.model.owned.has(urn)).length;
   return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
@@ -165,7 +168,7 @@ function withGrants(checks: readonly Checked[], found: FoundGrants): readonly Ch
   });
 }
 
-/** An unread state or log may grant on a project or folder, so the findings there are in doubt. */
+/** Replaces the findings on projects and folders with a warning: an unread state or log may own them. */
 function withoutHomeFindings(found: FoundGrants, why: Diagnostic): FoundGrants {
   const { searched = [], exemptions = [] } = found;
   const homes = new Set(searched.flatMap(({ name, isHome }) => (isHome ? name : [])));

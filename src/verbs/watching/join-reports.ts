@@ -35,7 +35,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
   };
 }
 
-/** Only `first` has searched for unmanaged resources and for grants, on behalf of all stacks. */
+/** One report for all the stacks. `first` has searched for unmanaged resources and grants on behalf of all. */
 export function joinOrphans(
   stacks: readonly string[],
   first: OrphansReport,
@@ -55,14 +55,14 @@ export function joinOrphans(
   };
 }
 
-/** Two stacks may have a step of the same name. */
+/** Puts the stack before the steps that the gap names. Two stacks may have a step of the same name. */
 function withStackInSteps(gap: Gap, stack: string | null): Gap {
   const prefix = stackPrefix(stack ?? undefined);
   const prefixed = (steps: readonly string[] = []) => steps.map((one) => (one.startsWith(prefix) ? one : prefix + one));
   return gap.reason === 'secrets' ? { ...gap, names: prefixed(gap.names), unset: prefixed(gap.unset) } : gap;
 }
 
-/** The stacks share the log, so its gaps count once. */
+/** Adds up the reports' gaps by reason. The stacks share the log, so its gaps count once. */
 function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): readonly Gap[] {
   const all = reports.flatMap(({ gaps = [] }) => gaps);
   return [...groupBy(all, ({ reason }) => reason)].map(([reason, gaps]) => {
@@ -86,7 +86,10 @@ function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): reado
   });
 }
 
-/** Two searches may list one grant. Within one list a repeated entry counts, as for two login keys of a machine. */
+/**
+ * Joins the lists by reason. An entry of two lists counts once. Within one list a repeated entry counts, as for two
+ * login keys of a machine.
+ */
 export function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
   return [...groupBy(all, ({ why }) => why)].map(([why, lists]) => {
     const listed = new Set<string>();

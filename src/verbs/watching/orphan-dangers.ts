@@ -34,7 +34,7 @@ interface JudgedSearch extends WithSpentIgnores {
   readonly accepted: readonly string[];
 }
 
-/** While a read fails, a known resource keeps its last dangers. */
+/** Gives each resource the dangers of its fields and grants. While a read fails, a known one keeps its last ones. */
 export async function withDangers(
   request: Pick<ClaimsRequest, 'catalogues' | 'known'> & Ignores,
   { provider, watcher, all }: Cloud,
@@ -84,7 +84,7 @@ export async function withDangers(
   };
 }
 
-/** A grant that `--grants` lists is no danger of its unmanaged project too. A public one stays, and ranks its resource first. */
+/** Drops the dangers that `--grants` lists as grants already. A public one stays, and ranks its resource first. */
 export function withoutListedGrants(entry: UnmanagedEntry, grants: readonly UncoveredGrant[]): UnmanagedEntry {
   const { policies = [], dangers }: UnmanagedEntry & Partial<FoundResource> = entry;
   const listed = grants.filter(({ resource, isPublic }) => !isPublic && policies.includes(resource));

@@ -16,7 +16,7 @@ export interface CloudSearch extends Pick<UnmanagedSearch, 'resources' | 'listed
   readonly provider: string;
 }
 
-/** A stack's orphans are not read. So they have their live price only if one of the `searches` has listed them. */
+/** Prices a stack's orphans by their last applied values, or by their live ones if a search has listed them. */
 export async function pricedOrphans(
   request: Request,
   orphans: readonly OrphanEntry[],
@@ -46,7 +46,7 @@ export async function pricedUnmanaged(request: Request, search: CloudSearch): Pr
   return resources.map((resource, at) => ({ ...resource, ...(subjects[at] && priced.get(subjects[at])) }));
 }
 
-/** For resources whose price no other resource bears on. */
+/** Prices resources whose price no other resource bears on. */
 export async function pricedAlone(
   { prices }: Request,
   provider: string,

@@ -98,7 +98,10 @@ export function unlistedStacks(
   return namedGap('unlisted_stacks', unlisted);
 }
 
-/** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */
+/**
+ * Throws DiagnosticError if `--target` or `--exclude` names nothing: an empty report would read as "all is well". With
+ * several stacks, it only collects the `knownWords`.
+ */
 export function refuseUnknown(
   { targets, excludes, knownWords }: Selection & Pick<ReportRequest, 'knownWords'>,
   isKnown: (word: string) => boolean,

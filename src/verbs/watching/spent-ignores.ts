@@ -10,7 +10,7 @@ export function spentIgnores({ ignores }: Ignores, found: FoundGrants | undefine
   return [...urns].filter((urn) => found?.searched?.some(({ isGone }) => isGone(urn)));
 }
 
-/** The mark of a hidden member has stars too. */
+/** Whether the entry is for one whole grant or resource. A star rules that out, also in the mark of a hidden member. */
 function isExactEntry({ urn, field, isImplied }: DriftIgnore): boolean {
   return !isImplied && field === null && !urn.includes('*');
 }

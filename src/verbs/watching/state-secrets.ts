@@ -16,14 +16,20 @@ const VALUES = new Set(['desired', 'actual', 'condition', 'labels']);
 /** A secret may span two of their parts. */
 const SENTENCES = new Set(['detail', 'hint']);
 
-/** A secret that is a key of `for_each` is filtered as any URL is, so its host stays. */
+/**
+ * Returns a function that hides the secrets in a text. One that is a key of `for_each` is filtered as any URL is, so
+ * its host stays.
+ */
 export function secretHider(secrets: readonly string[]): (text: string) => string {
   const others = secrets.filter((secret) => !keysToHide(secret).includes(secret));
   const hide = copyHider(others);
   return others.length === secrets.length ? hide : (text) => withShownKeys(hide(text));
 }
 
-/** A short secret is part of many words by chance. So it is hidden only as a whole text, a name's segment, or in quotes. */
+/**
+ * Returns a function that hides each copy of a secret. A short one is part of many words by chance, so it is hidden
+ * only as a whole text, a name's segment, or in quotes.
+ */
 function copyHider(secrets: readonly string[]): (text: string) => string {
   const hide = textHider(secrets, SHORTEST);
   const short = [...new Set(secrets)].filter(({ length }) => length > 0 && length < SHORTEST);
@@ -38,7 +44,7 @@ export function shownNames(secrets: readonly string[]) {
   return { name: secretHider(secrets), path: (_urn: string, path: string) => path };
 }
 
-/** A value of the cloud or of a state, whose keys may be copies too. */
+/** Hides the copies of secrets in a value of the cloud or of a state, and in its keys. */
 export function withoutCopies(value: Json, hide: (text: string) => string): Json {
   if (typeof value === 'string') return hide(value);
   if (Array.isArray(value)) return value.map((item: Json) => withoutCopies(item, hide));
@@ -47,8 +53,8 @@ export function withoutCopies(value: Json, hide: (text: string) => string): Json
 }
 
 /**
- * The conversion hides a secret where the state has it. The cloud may have a copy anywhere else, and a range or a
- * member is compared even if it is sensitive. So each text of the report is searched. Drift entries have a table of
+ * Hides the secrets in each text of the report. The conversion has hidden them only where the state has them: the cloud
+ * may have a copy anywhere, and a range or a member is compared even if it is sensitive. Drift entries have a table of
  * their own, in `drift/shown-entry.ts`.
  */
 export function withoutStateSecrets<Report>(report: Report, secrets: readonly string[]): Report {
@@ -66,7 +72,7 @@ export function withoutStateSecrets<Report>(report: Report, secrets: readonly st
   return walk(report) as Report;
 }
 
-/** A playbook is stored, and an apply would send a placeholder. So a step with a copy of a secret is left out. */
+/** Leaves out each step with a copy of a secret: a playbook is stored, and an apply would send a placeholder. */
 export function draftsWithoutSecrets(found: DraftedScope, all: readonly string[]): DraftedScope {
   // The user has typed the scope.
   const secrets = all.filter((secret) => !found.scope.includes(secret));

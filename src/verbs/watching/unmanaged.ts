@@ -151,7 +151,7 @@ export function besideGrants(found: UnmanagedReport, grants: readonly UncoveredG
   return { ...found, resources: found.resources.map((entry) => withoutListedGrants(entry, grants)) };
 }
 
-/** One for each cloud, or for each folder where a provider is opened on one. */
+/** The searches to run: one for each cloud, or for each folder where a provider is opened on one. */
 function searchesOf(request: UnmanagedRequest): { searches: readonly Search[]; skipped: readonly string[] } {
   const { stack, from, state, foreign = new Map<string, ForeignClaims>(), canSignIn = () => true } = request;
   if (from !== null) {
@@ -184,7 +184,7 @@ function hasSettings(all: JsonObject | null | undefined, wanted: JsonObject): bo
   return Object.entries(wanted).every(([key, value]) => jsonEquals(all?.[key], value));
 }
 
-/** `own` are the settings that open the provider on one place. */
+/** Opens the provider for reading, on the one place that the settings in `own` name. */
 function readerOn(request: UnmanagedRequest, provider: string, own: JsonObject): Promise<OpenedReader> {
   const { settings = null, ...authority } = request.authOf(request.stack, provider);
   const merged = Object.keys(own).length === 0 ? settings : { ...settings, ...own };

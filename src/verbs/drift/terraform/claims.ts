@@ -227,7 +227,7 @@ function sparing(modifiers: JsonObject, fields: readonly string[]): JsonObject {
   return { ...modifiers, create_only: [...[modifiers['create_only'] ?? []].flat(), ...fields] };
 }
 
-/** Each step is linked alone: it refers to no other, and one that is refused must not hold the others. */
+/** Links one converted step alone, so that a refused one holds no other. Also returns the fields that were refused. */
 function link({ address, action, modifiers }: LiteralStep, input: Step['input'], catalogue: ProviderCatalogue) {
   const { provider } = catalogue;
   const source = { file: address, line: 1, column: 1 };

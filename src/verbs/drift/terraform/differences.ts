@@ -12,8 +12,9 @@ import type { StateClaim } from './claims.ts';
 import { unsureLosses } from './last-list-entries.ts';
 
 /**
- * Terraform stores some defaults that the cloud leaves out, and copies of parts that it may have destroyed since.
- * Other resources of the states decide the `governed` paths. `unsure` is what this leaves unchecked.
+ * The read without the differences that are nobody's change: defaults that only Terraform stores, copies of parts that
+ * it may have destroyed, and the `governed` paths, which other resources decide. `unsure` is what that leaves
+ * unchecked.
  */
 export function againstState(
   read: Observation,

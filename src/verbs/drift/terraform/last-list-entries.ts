@@ -22,7 +22,7 @@ export function unsureLosses({ change, resource }: PresentObservation, claim: St
   return { leaves: losses.flatMap(({ leaves }) => leaves), changes: losses.flatMap(({ changes }) => changes) };
 }
 
-/** A leaf describes the way back to the state, so its `removed` elements are the ones that somebody has added. */
+/** Whether the list has only lost elements. The leaf describes the way back, so its `removed` ones were added. */
 function isLossIn(list: ParentList, { path, actual, elements }: Leaf): boolean {
   return withoutPositions(path) === list.path && (actual === null || elements?.removed.length === 0);
 }

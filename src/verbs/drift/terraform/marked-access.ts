@@ -36,7 +36,7 @@ export function marksAccess(value: Json | undefined, mask: Json, name = ''): boo
   return LISTS_OF_MEMBERS.includes(name) || textsIn(value ?? null).some(hasAccess);
 }
 
-/** `isMarked` tells by its URN whether `marksAccess` holds for a resource, or for the binding that lacks a grant. */
+/** Hides the live ranges and members of the resources and grants for whose URN `isMarked` holds: see `marksAccess`. */
 export function withoutLiveAccess(report: DriftReport, isMarked: (urn: string) => boolean): DriftReport {
   const { resources, grants, violations, sighted } = report;
   const hiders = new Map([
@@ -57,7 +57,7 @@ export function withoutLiveAccess(report: DriftReport, isMarked: (urn: string) =
   };
 }
 
-/** A stored value is either unmarked, or is hidden as a secret. */
+/** Returns a function that hides the entry's live ranges and members. A stored one is unmarked, or hidden already. */
 function hiderOfEntry({ urn, desired }: DriftEntry): Hide {
   const stored = new Set(textsIn(desired));
   const marks = new Map<string, string>();

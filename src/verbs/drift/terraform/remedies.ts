@@ -9,7 +9,10 @@ import { listOf, objectOf } from '../../../core/values/value.ts';
 import type { CheckRequest } from '../request.ts';
 import type { StateClaim, StateClaims } from './claims.ts';
 
-/** Undefined unless somebody has changed or deleted the resource. `name` is its address or its URN. */
+/**
+ * The data for the advice on a changed or deleted resource: its parts, and safe entries of `ignore`. `name` is its
+ * address or its URN.
+ */
 export function remediesOf(
   entry: DriftEntry,
   { lists, written, writers = [], owned, place }: StateClaim,

@@ -26,7 +26,7 @@ interface Compared {
   readonly compared: readonly StateClaim[];
 }
 
-/** Throws DiagnosticError for an unknown target. */
+/** The resources of the states that the run selects. Throws DiagnosticError for an unknown target. */
 export async function findStateSubjects(request: CheckRequest, { states, compared }: Compared) {
   const [claimed, sessions] = [new Ownership(request.catalogues, request.state.model), readSessions()];
   const governed = groupBy(
@@ -51,7 +51,7 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
   return { selected, total: all.length, ownership };
 }
 
-/** Other resources of the states decide the `governed` paths. */
+/** The values that a state expects of its resource. Other resources of the states decide the `governed` paths. */
 function expectationOfState(
   claim: StateClaim & { readonly stored: StoredFields },
   desired: Json,
@@ -83,7 +83,7 @@ function expectationOfState(
   };
 }
 
-/** The state does not say which live values are sensitive, so the report gets none. */
+/** Expects only that the resource exists. The report gets no live value: the state does not say which are sensitive. */
 function expectationOfExistence(desired: JsonObject): Expectation {
   const same = { normalized: desired, leaves: [], diff: {} };
   return {
@@ -98,7 +98,10 @@ function expectationOfExistence(desired: JsonObject): Expectation {
   };
 }
 
-/** A machine's state has no record of its project's SSH keys. */
+/**
+ * Moves the settings that a machine inherits, such as its project's SSH keys, to the omitted ones. Its state has no
+ * record of them.
+ */
 function withoutInherited({ settings, omitted }: FoundFields): Pick<FoundFields, 'settings' | 'omitted'> {
   const inherited = settings.filter(({ of, value }) => of !== undefined && value !== 0);
   return {

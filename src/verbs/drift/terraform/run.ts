@@ -27,7 +27,7 @@ interface StatesRun extends WatchOptions, Omit<CheckRequest, 'state' | 'stack'> 
   completeGaps(gaps: readonly Gap[]): readonly Gap[];
 }
 
-/** The secrets are hidden last: earlier stages need the real names, and a completed command may quote one. */
+/** Compares the cloud with the states, and hides their secrets last: earlier stages need the real names. */
 export async function runTerraformDrift(claims: TerraformClaims, run: StatesRun) {
   const { failures, now } = run;
   const secrets = claims.states.flatMap((state) => state.secrets);

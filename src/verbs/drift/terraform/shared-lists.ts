@@ -51,7 +51,7 @@ export function withListParts(
   return states.map((state) => ({ ...state, claims: state.claims.flatMap(completed) }));
 }
 
-/** An ignored part stands for the others only if they are ignored too. */
+/** The first part that is not ignored, or else the first of all. */
 function firstOf(parts: readonly PlacedPart[]): PlacedPart | undefined {
   return parts.find(({ ignored }) => ignored === null) ?? parts[0];
 }
@@ -104,7 +104,10 @@ export function ignoresOfParts(list: WrittenList, read: PresentObservation, desi
   });
 }
 
-/** The parts take the place of the copy. The list becomes shared, so that only `strangersIn` judges other elements. */
+/**
+ * The parent's claim with its parts in place of its own copy of the list. The list becomes shared, so that only
+ * `strangersIn` judges other elements.
+ */
 function withParts(claim: StateClaim, list: ParentList, ofParent: readonly PlacedPart[]): StateClaim {
   const { path } = list;
   const parts = ofParent.filter((part) => part.path === path);

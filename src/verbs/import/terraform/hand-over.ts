@@ -22,8 +22,9 @@ export function moduleCallOf(block: string): string | null {
 }
 
 /**
- * A module call leaves if a step manages any of its resources. A resource of the root module leaves if steps manage
- * all of its instances, because a `removed` block takes no instance key.
+ * The `removed` blocks with which Terraform lets go, and the resources that nobody manages then. A module call leaves
+ * if a step manages any of its resources. A resource of the root module leaves if steps manage all of its instances,
+ * because a `removed` block takes no instance key.
  */
 export function handOverOf(
   resources: readonly TerraformResource[],

@@ -67,7 +67,7 @@ function camelCase(keys: Keys): string {
   return keys.map((key, index) => (index === 0 ? key : key.replace(/^./, (first) => first.toUpperCase()))).join('');
 }
 
-/** A column has the `web` of `pool[web/app]`, if the others differ only there. */
+/** Cuts texts such as `pool[web/app]` into pieces, so that only `web` needs a column if they differ only there. */
 function insideBrackets(texts: readonly string[], path: Keys): Piece[] {
   const [, start = '', ending = ''] = /^([^[]+\[)[^/]*(.*\])$/.exec(texts[0] ?? '') ?? [];
   if (start === '' || !texts.every((text) => text.startsWith(start) && text.endsWith(']'))) return [{ texts, path }];

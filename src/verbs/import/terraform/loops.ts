@@ -191,7 +191,7 @@ class Template {
     return [expression(resultText(placeOf(first.address).name, first.path, this.#column(elements, path)))];
   }
 
-  /** Strings that differ only by the element's key need no column. */
+  /** The template for these strings. If they differ only by the element's key, they need no column. */
   #ofTexts(texts: readonly string[], path: Keys): readonly Part[] {
     return (
       this.#aroundKey(texts) ??
@@ -201,6 +201,7 @@ class Template {
     );
   }
 
+  /** The template for strings that are equal, or differ only by the element's key. Undefined for any others. */
   #aroundKey(texts: readonly string[]): readonly Part[] | undefined {
     const { elements, key } = this.#loop;
     if (allEqual(texts)) return texts.slice(0, 1);
@@ -211,6 +212,7 @@ class Template {
       ?.flatMap((piece, index) => (index === 0 ? [piece] : [expression(key), piece]));
   }
 
+  /** Puts the cells into a column of the loop, and returns the expression that reads it. */
   #column(cells: Cells, path: Keys): string {
     const { elements, key, iterator, style } = this.#loop;
     if (cells.every((cell, index) => cell === elements[index])) return key;
@@ -226,7 +228,7 @@ class Template {
   }
 }
 
-/** Two switches or numbers may agree by chance. */
+/** Whether the cells are texts. Only those may share a column: two switches or numbers may agree by chance. */
 function areTexts(cells: Cells): boolean {
   return cells.every((cell) => typeof cell === 'string' || isUnknown(cell));
 }

@@ -11,7 +11,10 @@ export interface Order {
   readonly needs: Edges;
 }
 
-/** `prepared` is the playbook without loops, and `names` has its step names by key. */
+/**
+ * The steps' dependencies, with those of Terraform's that a plan would not find by itself. `prepared` is the playbook
+ * without loops, and `names` has its step names by key.
+ */
 export function orderOf(
   steps: readonly TranslationStep[],
   names: ReadonlyMap<string, string>,
@@ -75,7 +78,7 @@ export function holdsOf({ steps, resources }: Translation, needs: Edges, isLive:
   return holds;
 }
 
-/** A state is sorted by type. A reader wants each module's steps after those that they need. */
+/** The steps by module, each after those that it needs. A state is sorted by type instead. */
 export function inReadingOrder(steps: readonly TranslationStep[], needs: Edges): readonly TranslationStep[] {
   const waiting = new Map(steps.map((step) => [step.key, step]));
   const place = (key: string): readonly TranslationStep[] => {

@@ -31,7 +31,10 @@ export function shortSteps(shortened: Shortened<TranslationStep>): TranslationSt
   return steps.map((step) => renamed.get(step.key) ?? step);
 }
 
-/** `isAlone`: its block has no other instance. `isOnlyOfKind`: no other block has its noun. */
+/**
+ * Gives the step and its loop their short names, the best first. `isAlone`: its block has no other instance.
+ * `isOnlyOfKind`: no other block has its noun.
+ */
 function withShortNames(
   step: Worded,
   { element, isAlone }: { readonly element: string; readonly isAlone: boolean },
@@ -58,7 +61,7 @@ function withShortNames(
   };
 }
 
-/** `vpc_security_group` is a security group. */
+/** Takes the noun from Terraform's type: `vpc_security_group` is a security group. */
 function wordsOfType({ block }: TranslationStep): StepWords {
   return { noun: block.type.replace(/^[a-z]+_/, '').replaceAll('_', ' '), needsTitle: false, keys: [], titles: [] };
 }
@@ -87,7 +90,10 @@ function labelsOf({ block: { modules, type, label }, words: { noun } }: Worded, 
   return labels.length === 0 || (isOnlyOfKind && modules.length > 0) ? ['', ...labels] : labels;
 }
 
-/** Terraform's keys if they are plain words. Else what tells the resources apart, such as their names. */
+/**
+ * The keys of a loop's elements: Terraform's if they are plain words, or else what tells the resources apart, such as
+ * their names.
+ */
 function loopKeys(
   group: readonly Worded[],
   { withoutValues, withWords }: Shortened<TranslationStep>,
