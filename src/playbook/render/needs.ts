@@ -60,6 +60,11 @@ export class Needs {
     return follow({ [name]: { outputs: { [output]: value } } }, [name, key, output, ...rest], 'needs', null);
   }
 
+  /** Like `lookup`, for the search for a hint. No template gets the value, so nothing counts as read. */
+  peek(path: Path): Rendered | Missing {
+    return new Needs(this.#names, this.#stacks).lookup(path, ({ value }) => value);
+  }
+
   #stackOf(name: string): NeededStack & { readonly stack: string } {
     const stack = this.#names.get(name) ?? name;
     return { stack, ...(this.#stacks.get(stack) ?? NOTHING_PUBLISHED) };

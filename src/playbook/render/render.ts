@@ -273,7 +273,7 @@ export class Renderer implements Scope {
     const reader = new Renderer({ ...this.#context, findings: new Findings() }, { ...this.#loop, iter: this.#iter });
     const valueAt = (name: string, path: Path) => {
       try {
-        const value = reader.lookup(name, path);
+        const value = name === 'needs' ? variables.peekAtNeeds(path) : reader.lookup(name, path);
         return value instanceof Missing ? undefined : value;
       } catch (error) {
         if (error instanceof TemplateError || error instanceof NeedsResult) return undefined;

@@ -238,6 +238,10 @@ export class Variables implements Scope {
     return traitsOf(this.#sources.filesets).unlisted.length > 0 || this.#sources.root?.hasUnlistedFileset === true;
   }
 
+  peekAtNeeds(path: Path): Rendered | Missing {
+    return (this.#needs ?? NO_NEEDS).peek(path);
+  }
+
   get hasUnreadNeeds(): boolean {
     return (this.#needs?.unread.size ?? 0) > 0;
   }

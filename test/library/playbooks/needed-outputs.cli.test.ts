@@ -61,8 +61,7 @@ test.each(['', ` --offline ${SHARED}`])(
   async (flags) => {
     const stacks = await openNeeds('base');
     stacks.writeWorkflow([labelled("{{ needs.shared.outputs.teem | default('x') }}")]);
-    const { diagnostics } = await stacks.cloud.json(`plan --stack app${flags}`);
-    expect(diagnostics.filter(({ severity }: { severity: string }) => severity === 'error')).toMatchObject([
+    expect((await stacks.cloud.json(`plan --stack app${flags}`)).diagnostics).toMatchObject([
       { detail: 'Stack base has no output "teem".', hint: 'did you mean "team"?', source: { file: 'app.yaml' } },
     ]);
   },
