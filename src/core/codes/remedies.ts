@@ -256,7 +256,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   // Outcomes
   OPERATION_PENDING: AGAIN,
   KEY_UNUSED: 'Fix the error of the step that stores the secret, and apply again.',
-  PARTLY_DONE: 'Fix the cause of the failed request, and run the command that ends the report. The same digest still works, unless a create stopped halfway or left a resource that no new deploy repairs: that needs a new plan.',
+  PARTLY_DONE: 'Fix the cause of the failed request. If the playbook is unchanged, the same digest still works. But a create that stopped halfway, or left a resource that no new deploy repairs, needs a new plan.',
   OUTCOME_UNKNOWN: 'Run `infra recover`, or the same apply again; either reads the resource to find out.',
   NOT_APPLIED: 'Apply again to send the request.',
   OPEN_INTENT: 'Run `infra apply` or `infra recover`; either reads the resource, and records whether the request took effect.',

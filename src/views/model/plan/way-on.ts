@@ -22,6 +22,11 @@ export function needsNewPlan(step: AppliedStep): boolean {
   return isHalfCreated(step) || hasFailedTemplate(step);
 }
 
+/** The digest covers another deploy. But the cause is often in the playbook, and an edit changes the digest. */
+export function hasFailedDeploy({ diagnostics }: AppliedStep): boolean {
+  return diagnostics.some(({ cause }) => cause === 'failed_deploy');
+}
+
 /** The resource exists now, and the confirmed digest does not cover its repair. It does cover another deploy. */
 function isHalfCreated({ change, outcome, diagnostics }: AppliedStep): boolean {
   const stays = (change === 'create' || change === 'replace') && outcome !== 'rolled_back';

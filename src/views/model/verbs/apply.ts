@@ -32,7 +32,7 @@ import { preflightSummary } from '../plan/preflight.ts';
 import { countDoubts, doubtAbout, holdSentence, isRoutineNote, keeping, staysForOthers, urnOf } from '../plan/step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/stopped-steps.ts';
 import { formerAddresses, knownAs, pruneOffer, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
-import { isResumable, needsNewPlan, wayOnAfter } from '../plan/way-on.ts';
+import { hasFailedDeploy, isResumable, needsNewPlan, wayOnAfter } from '../plan/way-on.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, runTitle, stackLines } from '../stacks.ts';
@@ -262,7 +262,7 @@ function outcomeEntry(step: AppliedStep, { verbose, names, places }: Detail): En
 
 /** The report's ending has the one way on for a step that is partly done. */
 function withoutWaysOn(step: AppliedStep): readonly Diagnostic[] {
-  const retry = needsNewPlan(step) ? { retryable: null } : {};
+  const retry = needsNewPlan(step) || hasFailedDeploy(step) ? { retryable: null } : {};
   return step.diagnostics.map((one) => ({ ...one, ...retry, hint: one.code === 'PARTLY_DONE' ? null : one.hint }));
 }
 
@@ -364,6 +364,7 @@ function advisesRecovery({ diagnostics }: AppliedStep): boolean {
 }
 
 const FIX_AND_PLAN = 'Fix the cause, then plan again:';
+const FIX_DEPLOY = 'Fix the cause. If the playbook is unchanged, apply the same digest. Otherwise:';
 
 function continuation(report: ApplyReport, options: ApplyOptions): readonly NextStep[] {
   const { steps, summary, digest } = report;
@@ -383,6 +384,7 @@ function continuation(report: ApplyReport, options: ApplyOptions): readonly Next
     const uncertain = steps.some((step) => step.outcome === 'uncertain' && !advisesRecovery(step)) ? [recovery] : [];
     if (digest === null) return uncertain;
     if (way === 'new_plan') return [planAgain(FIX_AND_PLAN), ...uncertain];
+    if (steps.some(hasFailedDeploy)) return [planAgain(FIX_DEPLOY), ...uncertain];
     const command = `${options.applyCommand} --confirm ${digest}`;
     return [
       { label: 'To go on with the remaining steps, if nothing else has changed:', lines: [{ command }] },

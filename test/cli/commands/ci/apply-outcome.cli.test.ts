@@ -86,7 +86,7 @@ test.each([
   const { code, output } = await apply(merge);
   expect(code, output).not.toBe(0);
   const foretold = {
-    sameDigest: /To go on with the remaining steps.*--confirm/.test(output),
+    sameDigest: /To go on with the remaining steps.*--confirm|apply the same digest/.test(output),
     newPlan: output.includes('then plan again'),
     sameJob: outcomes().join().includes('run the job again'),
   };

@@ -207,6 +207,17 @@ describe('the hint to resume', () => {
     expect(text).toMatch(/then plan again:\n {2}infra plan org.yaml\n$/);
   });
 
+  test('after a failed deploy starts with the cause, and does not advise a plain retry', () => {
+    const why = failureOfOperationError('run', { code: 13, message: 'The container failed to start.' }).diagnostic;
+    const partly = diagnostic('PARTLY_DONE', 'Google kept it.', { cause: 'failed_deploy' });
+    const text = renderApply(
+      reportOf([appliedStep('failed', { change: 'create', diagnostics: [why, partly] })]),
+      PLAIN,
+    );
+    expect(text).not.toContain('tried again');
+    expect(text).toMatch(/\nFix the cause\. If the playbook is unchanged, .*same digest.*\n {2}infra plan org.yaml\n$/);
+  });
+
   test('after a blocked destroy is its own plan, which creates nothing', () => {
     const report = { ...reportOf([appliedStep('blocked', { change: 'blocked' })]), command: 'destroy' as const };
     const text = renderApply(report, { ...PLAIN, applyCommand: 'infra destroy org.yaml' });
