@@ -20,6 +20,12 @@ export const EXIT = {
 } as const;
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
+type ExitName = keyof typeof EXIT;
+
+export function exitName(code: ExitCode): ExitName {
+  return (Object.keys(EXIT) as ExitName[]).find((name) => EXIT[name] === code) ?? 'bug';
+}
+
 /** The first of these that applies is the exit code. */
 const PRECEDENCE: readonly ExitCode[] = [1, 7, 130, 143, 5, 4, 6, 3, 8, 2, 0];
 

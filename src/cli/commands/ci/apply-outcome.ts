@@ -10,7 +10,7 @@ import {
 } from '../../../core/documents/stack-selection.ts';
 import { closureOf } from '../../../core/graph.ts';
 import { publishOutcome } from '../../../forge/apply-comment.ts';
-import { EXIT, type ExitCode, exitOfDiagnostics } from '../../../library/exit-codes.ts';
+import { EXIT, type ExitCode, exitName, exitOfDiagnostics } from '../../../library/exit-codes.ts';
 import { hasSeveralStacks } from '../../../library/flags.ts';
 import { readConfiguration } from '../../../library/workspace/configuration.ts';
 import { selectedNames } from '../../../library/workspace/selected-stack-names.ts';
@@ -153,23 +153,6 @@ function causeOf({ codes, report, exit }: JobEnd): string {
   return exit === EXIT.pending ? ': a step is held' : '';
 }
 
-/** If these end a job before its first step or after its last, the reviewed digest may still hold. */
-const PASSING_EXITS: readonly ExitCode[] = [
-  EXIT.bug,
-  EXIT.auth,
-  EXIT.provider,
-  EXIT.uncertain,
-  EXIT.sigint,
-  EXIT.sigterm,
-];
-const PASSING_REFUSALS: readonly string[] = ['LOCK_HELD', 'LOCK_STALE', 'LEASE_LOST', 'PAYLOAD_MISSING'];
-
-function canRunAgain({ exit, codes, report }: JobEnd): boolean {
-  const way = report && wayOnAfter(report);
-  if (way !== null) return way === 'same_digest';
-  return PASSING_EXITS.includes(exit) || codes.some((one) => PASSING_REFUSALS.includes(one));
-}
-
 function wayOn(job: Job, end: JobEnd, around: Surroundings): string {
   const unapplied = unappliedStacks(job, around);
   const { tipConflicts = [], report } = end;
@@ -191,7 +174,7 @@ function wayOn(job: Job, end: JobEnd, around: Surroundings): string {
   // A moved step stays held until its former stack is applied too.
   const former = report?.steps.flatMap(({ diagnostics }) => diagnostics.flatMap((one) => one.formerStack ?? [])) ?? [];
   const request = newPullRequest(job, [...namesOf(unapplied), ...former], around);
-  return canRunAgain(end)
+  return wayOnAfter(report, { exit: exitName(end.exit), codes: end.codes }) === 'same_digest'
     ? `Fix the cause, and run the job again. If the fix changes the plan, ${request}`
     : `To go on, fix any cause that the log names, and ${request}`;
 }

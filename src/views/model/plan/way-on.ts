@@ -1,4 +1,5 @@
 // Whether the digest of an unfinished apply still works. The report's ending and a job's comment both ask here.
+import type { Fault } from '../../../core/codes/entry.ts';
 import { isError } from '../../../core/diagnostics.ts';
 import { type AppliedStep, type ApplyReport, hasDeferred, type Outcome } from '../../../core/documents/plan.ts';
 import { isNotStarted } from './outcome.ts';
@@ -6,8 +7,29 @@ import { isNotStarted } from './outcome.ts';
 /** Confirming the same digest again retries these. Other outcomes need a new plan. */
 const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
 
-/** Null if no step and no stack is left to do. */
-export function wayOnAfter(report: ApplyReport): 'same_digest' | 'new_plan' | null {
+type WayOn = 'same_digest' | 'new_plan';
+
+/** How a failed command has ended. */
+interface Failure {
+  /** The name of its exit code. */
+  readonly exit: Fault | 'done' | 'pending' | 'declined' | 'sigint' | 'sigterm';
+  /** The codes of its errors. */
+  readonly codes: readonly string[];
+}
+
+/** If these end an apply before its first step or after its last, the reviewed digest may still hold. */
+const PASSING_EXITS: readonly Failure['exit'][] = ['bug', 'auth', 'provider', 'uncertain', 'sigint', 'sigterm'];
+const PASSING_REFUSALS: readonly string[] = ['LOCK_HELD', 'LOCK_STALE', 'LEASE_LOST', 'PAYLOAD_MISSING'];
+
+/** An apply that ended before it could write has no report. Null if nothing is left to do, and no `failure` is given. */
+export function wayOnAfter(report: ApplyReport | null, failure?: Failure): WayOn | null {
+  const way = report && wayThroughSteps(report);
+  if (way !== null || failure === undefined) return way;
+  const isPassing = PASSING_EXITS.includes(failure.exit) || failure.codes.some((one) => PASSING_REFUSALS.includes(one));
+  return isPassing ? 'same_digest' : 'new_plan';
+}
+
+function wayThroughSteps(report: ApplyReport): WayOn | null {
   const { steps } = report;
   if (steps.some(isResumable)) return steps.some(needsNewPlan) ? 'new_plan' : 'same_digest';
   const isStopped = steps.some(({ outcome }) => outcome === 'blocked' || outcome === 'refused');
