@@ -12,6 +12,7 @@ import {
 import { groupBy } from '../../../core/graph.ts';
 import { type Owned, stackName } from '../../../core/log/fold.ts';
 import { publishedBy, type StackRow } from '../../../core/log/stack-rows.ts';
+import { isUrn } from '../../../core/steps/address.ts';
 import { asGrant } from '../../../core/steps/member-access.ts';
 import { displayObject, type JsonObject, lazily } from '../../../core/values/value.ts';
 import type { Described } from '../../../ownership/identity/grants-with-unknowns.ts';
@@ -124,12 +125,20 @@ async function declaredAtTip(job: LateJob): Promise<readonly Diagnostic[]> {
     const [stack, declarer] = [stackName(run.stack), await declarerOf(run)];
     const by = declarer ?? unloaded;
     if (by === undefined || refusals.has(`${stack} ${by}`)) continue;
+    nameUnlogged(job, run);
     const what = isDelete(run) ? 'delete' : 'revoke a grant on';
     const reason = declarer ? `the stack ${by} declares it` : `the stack ${by} does not load, and may declare it`;
     const why = sentence`This job would ${what} ${mention(run.urn ?? run.address)}, but after a later merge ${reason}.`;
     refusals.set(`${stack} ${by}`, refusal({ kind: 'declared', stack, by }, why, touching(job, [stack, by])));
   }
   return [...refusals.values()];
+}
+
+/** A refusal has no report, which would name a resource that the log lacks. An authoritative step names its removals. */
+function nameUnlogged({ run: { listener }, planned }: LateJob, { ownership, urn, address, item }: StepRun): void {
+  const shown = planned.plan.steps.find((step) => step.address === address);
+  if (shown === undefined || ownership.entryOf(urn ?? '') !== null) return;
+  listener.names?.addSteps([isUrn(address) ? { ...shown, address: item.step.name } : shown]);
 }
 
 function isDelete(run: StepRun): boolean {

@@ -67,11 +67,12 @@ describe('a late job deletes nothing that the tip declares', () => {
     const deleting = step('pubsub.topics', 'name: refunds, project: acme-shop').replace('ensure', 'delete');
     const change = { 'cart.yaml': playbook('cart', deleting) };
     const end = await lateJob({}, change, { 'pay.yaml': playbook('pay', TOPIC) }, TOPIC);
+    expect(end.output).toMatch(/would delete Pub\/Sub topic "\S*refunds" \(step prod-cart:it\), but/);
     expect(end).toMatchObject({ ...ended(5, 'the stack prod-pay declares it'), writes: [] });
   });
 
   test.each([
-    ['ann', { ...ended(5, 'the stack prod-ads declares it'), writes: [] }],
+    ['ann', { ...ended(5, '(step it), but after a later merge the stack prod-ads declares it'), writes: [] }],
     ['bo', { code: 0, writes: [expect.stringMatching(/^DELETE .*memberships/)] }],
   ])('an authoritative group drops ann, who joined by hand, and the tip declares %s', async (declared, expected) => {
     const labels = 'labels: { cloudidentity.googleapis.com/groups.discussion_forum: "" }';
