@@ -4,9 +4,11 @@ import { assertsOwnership } from '../core/log/fold.ts';
 import type { StackRow } from '../core/log/stack-rows.ts';
 import type { WriteChange } from '../core/steps/action-spec.ts';
 import type {
+  HeldLocks,
   IntentBody,
   LogRow,
   LogState,
+  NoteBody,
   OpenIntent,
   OutcomeBody,
   RowBody,
@@ -93,6 +95,7 @@ export class Journal {
   readonly executionId: number;
   readonly #ports: JournalPorts;
   readonly #request: JournalRequest;
+  #lastNote: NoteBody | null = null;
   #races: Races | null = null;
   #stackRaces: StackRaces | null = null;
 
@@ -117,6 +120,21 @@ export class Journal {
       if (stacks.length > 0) this.#ports.emit({ type: 'lock_acquired', stacks });
       await log.verify();
       return await work();
+    } finally {
+      await this.#release(locks);
+    }
+  }
+
+  /** The note becomes the run's last row. If the log does not take it, the run still counts as done. */
+  endWith(note: NoteBody): void {
+    this.#lastNote = note;
+  }
+
+  async #release(locks: HeldLocks): Promise<void> {
+    const note = this.#lastNote;
+    if (note !== null && locks.releaseWith !== undefined) return locks.releaseWith(note);
+    try {
+      if (note !== null) await this.#append(() => [note]).catch(causeOf);
     } finally {
       await locks.release();
     }

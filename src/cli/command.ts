@@ -2,6 +2,7 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ApplyReport, Plan } from '../core/documents/plan.ts';
 import type { StackSelection } from '../core/documents/stack-selection.ts';
 import type { Gap } from '../core/documents/unchecked-reasons.ts';
+import type { SuccessOf } from '../core/log/job-success.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
@@ -37,6 +38,7 @@ export interface Watch {
   take(result: CommandResult): void;
   readonly night?: NightWatch | undefined;
   readonly selection?: StackSelection | undefined;
+  readonly successOf?: SuccessOf | undefined;
 }
 
 /** The result or the failure that a command has printed. */

@@ -48,6 +48,7 @@ export function calling<Name extends MethodName>(
       prompter,
       known: invocation.watch?.night?.known,
       selection: invocation.watch?.selection,
+      successOf: invocation.watch?.successOf,
       findsUnapplied: invocation.flags.unapplied,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);

@@ -201,6 +201,8 @@ export interface DeletionTarget {
 
 export interface HeldLocks {
   release(): Promise<void>;
+  /** Where a release is an append, this saves a request. A failure is not thrown. */
+  releaseWith?(last: NoteBody): Promise<void>;
 }
 
 /** The append-only log. Reading never writes; appending is durable when it returns. */

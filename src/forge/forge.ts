@@ -45,6 +45,8 @@ export interface Label {
 export interface Forge {
   /** Who started the job. */
   readonly actor: string;
+  /** The commit that the job runs for. Null if the forge does not say. */
+  readonly commit: string | null;
   /** The page with the job's log. Null if the forge does not say. */
   readonly jobUrl: string | null;
   /** The pull request that the job checked out; null in other jobs. */

@@ -30,6 +30,7 @@ export async function openGithub(env: EnvVars, http: HttpClient, clock: Clock): 
   const queued = QUEUE_BRANCH.exec(textAt(mapAt(event, 'merge_group'), 'head_ref'))?.[1];
   return {
     actor: env['GITHUB_ACTOR'] || BOT,
+    commit: env['GITHUB_SHA'] || null,
     jobUrl: runUrl(env),
     pullRequest: 'pull_request' in event ? pullRequestOf(objectOf(event['pull_request'])) : null,
     isFromFork: mapAt(mapAt(mapAt(event, 'pull_request'), 'head'), 'repo')['full_name'] !== env['GITHUB_REPOSITORY'],

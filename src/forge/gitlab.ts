@@ -29,6 +29,7 @@ export async function openGitlab(env: EnvVars, http: HttpClient, clock: Clock): 
   const notes = (number: number) => `${project}/merge_requests/${number}/notes`;
   return {
     actor: env['GITLAB_USER_LOGIN'] || textAt(self, 'username'),
+    commit,
     jobUrl: env['CI_JOB_URL'] || null,
     pullRequest: mergeRequestOfJob(env, commit),
     isFromFork: env['CI_MERGE_REQUEST_SOURCE_PROJECT_ID'] !== env['CI_MERGE_REQUEST_PROJECT_ID'],

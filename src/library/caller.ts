@@ -4,6 +4,7 @@ import { type Code, type Diagnostic, DiagnosticError } from '../core/diagnostics
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
 import type { StackSelection } from '../core/documents/stack-selection.ts';
+import type { JobSuccess, SuccessOf } from '../core/log/job-success.ts';
 import type { KnownFindings } from '../core/news/finding-lifecycle.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
 import type { StepNames } from './run/step-names.ts';
@@ -20,6 +21,10 @@ export interface Caller {
   readonly findsUnapplied?: boolean | undefined;
   /** An apply job's, under `--changed-from`. `apply` then refuses a plan that the later merges have outdated. */
   readonly selection?: StackSelection | undefined;
+  /** An apply job's. `apply` notes that success in the log. */
+  readonly successOf?: SuccessOf | undefined;
+  /** `history` tells it of those notes. */
+  readonly onSuccess?: (success: JobSuccess) => void;
   /**
    * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
    * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.

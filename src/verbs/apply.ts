@@ -17,6 +17,7 @@ import {
 } from '../core/documents/plan.ts';
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
+import { type SuccessOf, successRow } from '../core/log/job-success.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
@@ -42,6 +43,7 @@ import { emitSummary, planVerb, refuseUnknownTargets } from './plan.ts';
 export interface CheckedApply extends ApplyRequest {
   /** The caller's reasons to refuse the live plan, before its first write. They go before a stale digest. */
   readonly objections?: ((planning: Planning, planned: PlanRun) => Promise<readonly Diagnostic[]>) | undefined;
+  readonly successOf?: SuccessOf | undefined;
 }
 
 /**
@@ -56,7 +58,12 @@ export async function applyPlaybook(ports: EnginePorts, request: CheckedApply): 
   const { takeOver } = prepared.options;
   const publishers = (prepared.playbook.publishers ?? []).map(({ stack }) => stack);
   const stacks = [...stacksToLock(prepared), ...publishers, ...takeOver];
-  const result = await journal.locked(stacks, () => applyLocked(ports, request, prepared, journal));
+  const result = await journal.locked(stacks, async () => {
+    const end = await applyLocked(ports, request, prepared, journal);
+    const success = end.kind === 'applied' && (await request.successOf?.({ ...end.report, head: null }));
+    if (success) journal.endWith(successRow(success));
+    return end;
+  });
   if (result.kind === 'refused') return result;
   // Releasing a lease adds a row, so the head is read last.
   return { ...result, report: { ...result.report, head: await ports.log.head() } };

@@ -1,7 +1,9 @@
 // `infra history`: groups the log's rows by the run that wrote them.
+
 import type { PastChange, PastRun } from '../core/documents/reports.ts';
 import { type ChangedField, claimKey, earlierClaimKey, FactChanges } from '../core/log/fact-changes.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { type JobSuccess, successIn } from '../core/log/job-success.ts';
 import { isUrn } from '../core/steps/address.ts';
 import { type Json, once } from '../core/values/value.ts';
 import type { IntentBody, OutcomeBody } from '../eventlog/event-log.ts';
@@ -26,6 +28,7 @@ export interface HistoryRequest {
   readonly warn: Warn;
   /** Hears of the facts and requests that are read, newest first. */
   onFact?(fact: ProviderFact): void;
+  readonly onSuccess?: ((success: JobSuccess) => void) | undefined;
 }
 
 /** The runs that changed something, or may have, newest first. */
@@ -92,6 +95,7 @@ class RunReader implements NewestFirstReader {
     if (item.kind === 'intent') this.#request.onFact?.(item.intent.provider_fact);
     if (item.kind === 'fact' && this.#isOfStack(item.fact)) this.#addFact(row, item.fact);
     if (item.kind === 'intent' && this.#isOfStack(item.intent)) this.#addIntent(row, item.intent);
+    if (item.kind === 'nothing') this.#addSuccess(row);
     if (item.kind === 'outcome') {
       const key = `${row.executionId} ${item.outcome.intent_sequence}`;
       if (!this.#outcomes.has(key)) this.#outcomes.set(key, item.outcome);
@@ -112,6 +116,12 @@ class RunReader implements NewestFirstReader {
       outcome: WORST_FIRST.find((outcome) => changes.some((change) => change.outcome === outcome)) ?? 'done',
       changes: changes.toReversed(),
     }));
+  }
+
+  #addSuccess(row: HistoryRow): void {
+    const { onSuccess } = this.#request;
+    const success = onSuccess && successIn(row.json as Json);
+    if (success) onSuccess(success);
   }
 
   #addFact(row: HistoryRow, fact: ProviderFact): void {

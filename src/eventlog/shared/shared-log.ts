@@ -12,6 +12,7 @@ import type {
   LogRow,
   LogState,
   OpenIntent,
+  RowBody,
   RowContext,
   Rows,
 } from '../event-log.ts';
@@ -270,13 +271,13 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     this.#broken = expired;
     this.#writer.leaseId = id;
     this.#held = new HeldLease({ ttlMs, takenAt, renew, now: this.#now });
-    return { release: () => this.#release(id, context) };
+    return { release: () => this.#release(id, context, []), releaseWith: (last) => this.#release(id, context, [last]) };
   }
 
   /** A failure loses nothing: the lease expires, and a later run writes the checkpoint. */
-  async #release(id: string, context: RowContext): Promise<void> {
+  async #release(id: string, context: RowContext, last: readonly RowBody[]): Promise<void> {
     this.#held?.stop();
-    await this.append(context, [leaseRow('release', id)])
+    await this.append(context, [...last, leaseRow('release', id)])
       .then(() => writeCheckpointIfDue(this.#store, this.#reader.replica))
       .catch(causeOf);
     this.#held = null;

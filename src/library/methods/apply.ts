@@ -51,7 +51,7 @@ export async function apply(given: Call): Promise<ApplyResult> {
     if (!hasPlaybook && !(await mayApplyStoredFiles(run))) return { kind: 'declined' };
     const { selection } = call;
     const objections = selection && (await import('./ci/late-job.ts')).objectionsOfTip(run, selection);
-    return applyPlan(run, { confirm, reviewed, objections });
+    return applyPlan(run, { confirm, reviewed, objections, successOf: call.successOf });
   });
 }
 

@@ -11,7 +11,7 @@ import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
 export async function history(call: Call): Promise<{ readonly report: HistoryReport }> {
-  const { flags, listener } = call;
+  const { flags, listener, onSuccess } = call;
   const { stack, limit } = flags;
   const [since, until] = [timeOfFlag(call, 'since'), timeOfFlag(call, 'until')];
   if (since !== null && until !== null && since > until)
@@ -21,7 +21,7 @@ export async function history(call: Call): Promise<{ readonly report: HistoryRep
   const diagnostics: Diagnostic[] = [...workspace.config.notices];
   const warn = (found: Diagnostic) => diagnostics.push(found);
   const onFact = (fact: ProviderFact) => listener.names?.addFact(fact);
-  const request = { stack, since, until, limit, warn, onFact, hide: hidingVariables(workspace.config.env) };
+  const request = { stack, since, until, limit, warn, onFact, onSuccess, hide: hidingVariables(workspace.config.env) };
   const runs = await withLogs(call, workspace, async ({ log, parts }) => {
     const found = await findRuns(parts, request);
     // A mistyped stack would read as "nothing has changed".

@@ -71,7 +71,7 @@ async function open(given: Call) {
   return { call, loaded: await openSelected(call) };
 }
 
-interface Confirmed extends Pick<CheckedApply, 'objections'> {
+interface Confirmed extends Pick<CheckedApply, 'objections' | 'successOf'> {
   readonly confirm: string;
   readonly reviewed: (PlanResult & { readonly savedAt?: string }) | null;
 }

@@ -1,5 +1,7 @@
 // A successful apply job leaves no comment, so only the event log knows that a refused job is a repeat.
 import { DiagnosticError } from '../../../core/diagnostics.ts';
+import type { JobSuccess } from '../../../core/log/job-success.ts';
+import { jsonEquals } from '../../../core/values/value.ts';
 import { hasFailedLast } from '../../../forge/apply-comment.ts';
 import { MethodFailure, SILENT_LISTENER } from '../../../library/caller.ts';
 import { listenForInterrupts } from '../../host/signals.ts';
@@ -9,38 +11,41 @@ import { withAccess } from './run-verb.ts';
 /** The newest runs of the log that are searched. */
 const MOST_RUNS = 1000;
 
-/** Whether the last run of the job's digest made all its writes, and no comment tells of a failure. False in doubt. */
+/** The note that the log gets if this job succeeds. Another merge may have the same digest, so it has the commit. */
+export function successOfJob({ name, forge: { commit }, digest }: Job): JobSuccess | null {
+  return commit === null || digest === undefined ? null : { job: name, commit, digest };
+}
+
+/** Whether the log has the job's success, and no comment tells of a later failure. False in doubt. */
 export async function hasSucceededBefore(job: Job): Promise<boolean> {
-  const { forge, digest } = job;
-  if (digest === undefined || mayReadNewOutputs(job)) return false;
+  const { forge } = job;
+  const own = successOfJob(job);
+  if (own === null) return false;
   try {
     const merged = await forge.mergedPullRequest();
     if (merged === null || (await hasFailedLast(forge, merged.number, job.name))) return false;
-    const last = (await pastRuns(job)).find((run) => run.digest === digest);
-    // An earlier merge may have had the same plan, and been reverted.
-    return last?.outcome === 'done' && Date.parse(last.time ?? '') >= merged.mergedAt;
+    return (await loggedSuccesses(job)).some((one) => jsonEquals(one, own));
   } catch (error) {
     if (error instanceof DiagnosticError || error instanceof MethodFailure) return false;
     throw error;
   }
 }
 
-/** Another merge's job may have applied the same plan, with the outputs from before this merge's earlier jobs. */
-function mayReadNewOutputs({ selection }: Job): boolean {
-  const stacks = selection?.stacks ?? [];
-  const readers = stacks.flatMap(({ isOfJob, reason, neededBy }) => (isOfJob || reason === null ? [] : neededBy));
-  return stacks.some(({ name, isOfJob, isCoveredLater }) => isOfJob && !isCoveredLater && readers.includes(name));
-}
-
-async function pastRuns(job: Job) {
+async function loggedSuccesses(job: Job): Promise<readonly JobSuccess[]> {
   const { callMethod } = await import('../../../library/methods.ts');
-  const { report } = await withAccess(job, (access) => {
+  const found: JobSuccess[] = [];
+  await withAccess(job, (access) => {
     const host = { ...job.host, ...access };
     return callMethod(
       'history',
       { ...job.command.flags, stack: null, limit: MOST_RUNS },
-      { host, listener: SILENT_LISTENER, listenForInterrupts: (awaitsSteps) => listenForInterrupts(host, awaitsSteps) },
+      {
+        host,
+        listener: SILENT_LISTENER,
+        onSuccess: (success) => found.push(success),
+        listenForInterrupts: (awaitsSteps) => listenForInterrupts(host, awaitsSteps),
+      },
     );
   });
-  return report.runs;
+  return found;
 }

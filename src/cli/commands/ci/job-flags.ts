@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StackSelection } from '../../../core/documents/stack-selection.ts';
+import type { SuccessOf } from '../../../core/log/job-success.ts';
 import type { Clock, Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
 import type { Flags } from '../../../library/flags.ts';
@@ -25,6 +26,8 @@ export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
   readonly command: JobCommand;
   /** Set under `--changed-from`. The command then names only the selected stacks. */
   readonly selection?: StackSelection;
+  /** Set for the apply of a merge. */
+  readonly successOf?: SuccessOf;
 }
 
 export interface Job extends JobRequest {

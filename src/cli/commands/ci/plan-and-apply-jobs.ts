@@ -1,12 +1,14 @@
 import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
-import type { PlanStep } from '../../../core/documents/plan.ts';
+import { type ApplyReport, hasDeferred, type PlanStep } from '../../../core/documents/plan.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { count, escapeText } from '../../../views/text.ts';
+import { exitOfApply } from '../../exit-codes.ts';
 import { endOfError, endOfReport, type JobEnd, tellOutcome, waitingStacks } from './apply-outcome.ts';
 import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
+import { successOfJob } from './earlier-runs.ts';
 import { clockOf, confirming, type Job } from './job-flags.ts';
 import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
 import { requireCurrentBranch } from './old-branch.ts';
@@ -73,43 +75,50 @@ export async function apply(given: Job): Promise<ExitCode> {
 
 async function applyReviewed(job: Job, digest: string): Promise<JobEnd> {
   requireAppliable(job, digest);
-  const result = await runSelected(job, 'apply', confirming(job, digest));
-  const { code } = result;
+  const successOf = async (report: ApplyReport) =>
+    (await exitOfApplyJob(job, exitOfApply(report), report)) === EXIT.done ? successOfJob(job) : null;
+  const result = await runSelected({ ...job, successOf }, 'apply', confirming(job, digest));
   await explainMissingWrites(job, result);
   const deferred = deferredIn(result);
   if (deferred.length > 0)
     job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);
-  return endOfReport(
-    code === EXIT.pending && deferred.length === 0 ? await exitOfHeldApply(job, result) : code,
-    result,
-  );
+  const report = appliedIn(result);
+  const exit = await exitOfApplyJob(job, result.code, report);
+  if (exit !== result.code) sayHeld(job, report);
+  return endOfReport(exit, result);
 }
 
 /**
  * A failed job keeps every later environment from being applied. But a prune may be held for months, and a moved step
  * may wait for the offer of just such an environment.
  */
-async function exitOfHeldApply(job: Job, result: VerbResult): Promise<ExitCode> {
-  const held = (appliedIn(result)?.steps ?? []).filter(
-    ({ outcome, change }) => outcome === 'held' && change !== 'read',
-  );
-  // Only the removal of something undeclared has a URN as its address.
-  const [prunes, declared] = [
-    held.filter(({ address }) => isUrn(address)),
-    held.filter(({ address }) => !isUrn(address)),
-  ];
+async function exitOfApplyJob(job: Job, code: ExitCode, report: ApplyReport | null): Promise<ExitCode> {
+  if (code !== EXIT.pending || (report !== null && hasDeferred(report))) return code;
+  const { declared } = heldIn(report);
   const waiting = declared.length === 0 ? [] : await waitingStacks(job);
   const awaitsLaterJob = ({ diagnostics }: PlanStep) =>
     diagnostics.some((one) => waiting.includes(one.formerStack ?? ''));
-  if (!declared.every(awaitsLaterJob)) return EXIT.pending;
+  return declared.every(awaitsLaterJob) ? EXIT.done : EXIT.pending;
+}
+
+function heldIn(report: ApplyReport | null) {
+  const held = (report?.steps ?? []).filter(({ outcome, change }) => outcome === 'held' && change !== 'read');
+  // Only the removal of something undeclared has a URN as its address.
+  return {
+    prunes: held.filter(({ address }) => isUrn(address)),
+    declared: held.filter(({ address }) => !isUrn(address)),
+  };
+}
+
+function sayHeld({ runner }: Job, report: ApplyReport | null): void {
+  const { prunes, declared } = heldIn(report);
   const listOf = (steps: readonly PlanStep[]) => escapeText(shortList(steps.map(({ address }) => address)));
   if (declared.length > 0)
-    job.runner.say(
+    runner.say(
       `Not moved yet: ${listOf(declared)}. Once a later job has applied the old stack, a second pull request finishes the move.`,
     );
   if (prunes.length > 0 || declared.length === 0)
-    job.runner.say(`Held, and not removed: ${listOf(prunes)}. All other steps are applied, so the job passes.`);
-  return EXIT.done;
+    runner.say(`Held, and not removed: ${listOf(prunes)}. All other steps are applied, so the job passes.`);
 }
 
 function deferredIn({ report }: VerbResult): readonly string[] {

@@ -74,6 +74,7 @@ export function runUnshown(
       take: (one) => results.push(one),
       night,
       selection: job.selection,
+      successOf: job.successOf,
     });
     if (!isComplete(code) && afterFailure !== undefined) job.runner.say(hintText(afterFailure));
     const result = results.at(-1) ?? textOnly(failedText(verb));

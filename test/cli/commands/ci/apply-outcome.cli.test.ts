@@ -1,10 +1,11 @@
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { CONFIG, openCompany, playbook, RULES } from '../../../support/ci/company.ts';
 import { type CiEvent, FORGES, type ForgeKind } from '../../../support/ci/forge.ts';
 import { edit } from '../../../support/ci/repository.ts';
+import { openYandexPull } from '../../../support/ci/yandex-job.ts';
 
 const LINKS = {
   GITHUB_SERVER_URL: 'https://git.acme.example',
@@ -110,6 +111,40 @@ test('a successful job that is run again, after a later merge or on another mach
   expect(outcomes()).toEqual([]);
   await job('prod', { ...merge, latest: true });
   expect(outcomes()).toEqual([expect.stringContaining('<code>prod</code> has not succeeded')]);
+});
+
+test('a repeated job whose plan wrote nothing posts no failure', async () => {
+  const { cwd, job, merged, outcomes, checkOut } = await openJobs();
+  appendFileSync(join(cwd, 'cart.yaml'), '# Only a comment.\n');
+  const merge = await merged();
+  expect((await job('dev', merge)).code).toBe(0);
+  checkOut('.infra-latest');
+  edit(cwd, '.infra-latest/cart.yaml', 'v1', 'v3');
+  expect((await job('dev', { ...merge, latest: true })).code).toBe(5);
+  expect(outcomes()).toEqual([]);
+});
+
+test("a shared log gets a job's success in the request that releases its lease", async () => {
+  const { ci, yandex } = await openYandexPull();
+  for (const job of ['plan', 'apply']) expect(await ci(job)).toMatchObject({ code: 0 });
+  const noted = [...yandex.objects.values()].map(String).filter((text) => text.includes('an apply job has succeeded'));
+  expect(noted).toEqual([expect.stringContaining('"action":"release"')]);
+});
+
+test('a job that was killed after a step does not pass for a success', async () => {
+  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  release('cart.yaml');
+  release('pay.yaml');
+  const merge = await merged();
+  expect((await job('prod', merge)).code).toBe(0);
+  const log = join(cwd, '.infra/eventlog.jsonl');
+  const rows = readFileSync(log, 'utf8').split(/(?<=\n)/);
+  const lastFact = rows.findLastIndex((row) => row.includes('"type":"provider.fact"'));
+  writeFileSync(log, rows.slice(0, lastFact + 1).join(''));
+  checkOut('.infra-latest');
+  edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v3');
+  await job('prod', { ...merge, latest: true });
+  expect(outcomes()).toEqual([expect.stringContaining('`DIGEST_STALE`')]);
 });
 
 test('after a refusal in dev, the files of the comment bring the change to dev and to prod', async () => {
