@@ -27,12 +27,15 @@ import { declaredElsewhere, stackOf } from '../declared/in-own-stack.ts';
 import { planDeletions } from '../deletion/deletion-planner.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
+import { whyIdentityStays } from './replaced-identity.ts';
 
 /** The errors that forbid the step's replacement: for example, its resource is protected, or other resources need it. */
 export async function whyNotReplaced(run: StepRun, context: PlanContext): Promise<readonly Diagnostic[]> {
   const { deletion } = run;
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
   if (deletion === null || owned === null) throw new TypeError(`${run.address} replaces no owned resource`);
+  const declared = await whyIdentityStays(context, run, owned);
+  if (declared !== null) return [declared];
   const live = await readLiveGuards(run.ownership, [{ owned, open: () => context.open(run.item) }], context.sessionOf);
   const instead = await insteadOfReplacement(context, run);
   // The usual hint of an impossible delete is to give the resource up, but this step stays.
@@ -53,6 +56,8 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
 
 /** The errors of `whyNotReplaced` that need no further read, for the hint of a step that asks for no replacement. */
 export async function knownRefusals(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const declared = await whyIdentityStays(context, run, owned);
+  if (declared !== null) return [declared];
   const live = new Map(run.live === null ? [] : [[run.ownership.keyOf(owned.urn), liveFields(run.live)]]);
   return [...(await whyStays(context, run, owned, { live, dependants: [] })), ...whyTiedToId(run)];
 }

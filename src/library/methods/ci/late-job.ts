@@ -17,6 +17,7 @@ import { asGrant } from '../../../core/steps/member-access.ts';
 import { displayObject, type JsonObject, lazily } from '../../../core/values/value.ts';
 import type { Described } from '../../../ownership/identity/grants-with-unknowns.ts';
 import { revokedBy } from '../../../plan/access/step-access.ts';
+import { leavesIdentity } from '../../../plan/checks/replaced-identity.ts';
 import type { Planning } from '../../../plan/context.ts';
 import { declaredAccess } from '../../../plan/declared/access.ts';
 import { declaredByListedStacks } from '../../../plan/declared/in-other-stacks.ts';
@@ -141,7 +142,10 @@ function nameUnlogged({ run: { listener }, planned }: LateJob, { ownership, urn,
   listener.names?.addSteps([isUrn(address) ? { ...shown, address: item.step.name } : shown]);
 }
 
+/** A replacement counts only if its resource comes back as another. */
 function isDelete(run: StepRun): boolean {
+  const replaced = run.change === 'replace' ? run.ownership.entryOf(run.urn ?? '', run.stack) : null;
+  if (replaced !== null) return hasPendingWrite(run) && leavesIdentity(run, replaced);
   return run.change === 'delete' ? hasPendingWrite(run) : run.item.verdict?.kind === 'within';
 }
 

@@ -97,6 +97,14 @@ describe('a late job deletes nothing that the tip declares', () => {
     expect(await lateJob(start, change, later, byHand)).toMatchObject(expected);
   });
 
+  test("a Google grant's old role, which replace: true leaves to the prune", async () => {
+    const old = grant('user:ann@acme.example');
+    const edited = old.replace('viewer', 'editor').replace('step: it,', 'step: it, replace: true,');
+    const [start, change] = [{ 'cart.yaml': playbook('cart', old) }, { 'cart.yaml': playbook('cart', edited) }];
+    const end = await lateJob(start, change, { 'pay.yaml': playbook('pay', old) });
+    expect(end).toMatchObject({ ...ended(5, 'the stack prod-pay declares it'), writes: [] });
+  });
+
   test('or may declare, in a changed stack that does not load', async () => {
     const end = await lateJob(...dropping(TOPIC), { 'pay.yaml': playbook('pay', '  - [') });
     expect(end).toMatchObject({ ...ended(5, 'prod-pay does not load'), writes: [] });
