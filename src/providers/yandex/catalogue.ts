@@ -36,7 +36,6 @@ import { declaredParent, parentsOf } from './children/identity.ts';
 import { alternativesTo, peerIds, sendsUserData } from './define-kind.ts';
 import { emptyingWords } from './deletion/empty-before-delete.ts';
 import { accessOfGrant, grantsOf, memberFields, scopeOf } from './grants.ts';
-import { hasAcl, rolesInAcl } from './inputs/bucket-acl.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import type { KindDefinition, Words } from './kind-types.ts';
 import { placeKeysUsedBy } from './link/drafts.ts';
@@ -44,7 +43,6 @@ import { complete, defer, validateResolved } from './link/inputs-from-results.ts
 import { link } from './link/link.ts';
 import { AUTO_DELETED, SPEC_LABEL } from './live-resource.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership-labels.ts';
-import { withPlannedGrants } from './read/bucket-grants.ts';
 import { specLabel, withSpec } from './read/spec.ts';
 import { resultShape } from './step-results.ts';
 import { missesVersionOf } from './uses/missed-versions.ts';
@@ -180,7 +178,7 @@ export const yandexCatalogue: ProviderCatalogue = {
 
 function grantsIn(resourceType: string, fields: JsonObject): readonly FieldGrant[] {
   const definition = findKind(resourceType);
-  if (hasAcl(definition)) return rolesInAcl(fields);
+  if (definition?.acl !== undefined) return definition.acl.rolesIn(fields);
   return definition?.isGrant ? grantsOf(fields) : [];
 }
 
@@ -384,7 +382,7 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
     status: observation.state ?? '',
     restarts: observation.restart !== undefined,
   };
-  const sent = withPlannedGrants(definition, desired, observation.change.diff);
+  const sent = definition.acl?.withPlanned(desired, observation.change.diff) ?? desired;
   const logical = updateWords(declaration, sent, { ...base, labels: {} });
   const otherSettings = observation.undeclared?.({}).live;
   return updateWords(declaration, sent, { ...base, otherSettings }).map((words, at) => planned(words, logical[at]));

@@ -1,6 +1,9 @@
 // The types from which a kind is defined. define-kind.ts has the functions.
 
+import type { Change, Diff } from '../../core/changes/change.ts';
+import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
+import type { Undo } from '../../core/changes/reverts.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { FieldRule, InputProblem, PresentObservation, ResourceTraits } from '../../core/steps/action-spec.ts';
 import type { InputFile } from '../../core/steps/local-files.ts';
@@ -184,10 +187,48 @@ interface KindBasics {
     readonly hasSoftOrder?: true;
   };
   readonly succession?: Succession;
+  /** It keeps its own list of who may use it, beside the roles that grant steps give. */
+  readonly acl?: AclRules;
   /** The edits that interrupt it, can't be undone, or are not in effect at once. */
   readonly effects?: readonly EditEffect[];
   /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */
   readonly fields: readonly Field[];
+}
+
+/** An access list that has two forms among the fields: a predefined name, or its entries. */
+export interface AclRules {
+  /** The field with the entries. */
+  readonly field: string;
+  readonly rolesIn: (fields: JsonObject) => readonly FieldGrant[];
+  /** The values to compare with: the step's own, and the live entries that its update must leave. */
+  readonly withStaying: (live: Live, target: Target) => StayingEntries;
+  /** The values that an update sends: the step's own, and the live entries that the planned `diff` keeps. */
+  readonly withPlanned: (desired: ValueObject, diff: Diff) => ValueObject;
+  /** The change with the entries that a new name ends, for the dangers. */
+  readonly withReplaced: (change: Change, live: Live) => Change;
+  /** The roles that an update revokes, and that no declared field has. */
+  readonly droppedRoles: (live: Live, change: Change, target: Target) => readonly string[];
+  /** Both forms after a write, for policies. */
+  readonly formsAfter: (written: JsonObject, diff: Diff) => JsonObject;
+  /** Of the two forms in these live fields, the one that adds nothing to the other. `unsure` fields may be wrong. */
+  readonly repeatedForm: (fields: JsonObject, unsure: readonly string[]) => string;
+  /** The remedy for a command that has had no effect, or the empty string. */
+  readonly ifUnchanged: (sent: Words) => string;
+  /** The fields that enter the baseline after an update. */
+  readonly acceptedFields: (live: Live, desired: ValueObject, diff: Diff) => JsonObject;
+  /** The list's part of a baseline: its values, their members that are choices, and the forms that count as declared. */
+  readonly watched: (
+    fields: JsonObject,
+    desired: JsonObject,
+  ) => { readonly values: JsonObject; readonly choices: readonly string[]; readonly declared: JsonObject };
+  /** Makes an undo of drift put only one form back. */
+  readonly undoingOnce: (undo: Undo) => Undo;
+}
+
+export interface StayingEntries extends Partial<Pick<PresentObservation, 'pendingRemovals' | 'warnings'>> {
+  readonly desired: ValueObject;
+  /** The values that the baseline gets in place of the live ones. */
+  readonly baseline?: JsonObject;
 }
 
 /** A kind's rules by subject. Every key is optional. */

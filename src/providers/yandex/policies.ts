@@ -9,20 +9,10 @@ import {
   withKeptSecrets,
 } from '../../core/policies/catalogue.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
-import {
-  displayObject,
-  isKnown,
-  type Json,
-  type JsonObject,
-  objectOf,
-  omit,
-  once,
-  textAt,
-} from '../../core/values/value.ts';
+import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../core/values/value.ts';
 import type { InputField } from '../kit/inputs.ts';
 import { ALL_KINDS, kindName, kindOf } from './actions.ts';
 import { fieldKey } from './define-kind.ts';
-import { aclNameOf, hasAcl } from './inputs/bucket-acl.ts';
 import { allowsEverybody } from './inputs/bucket-policy.ts';
 import { objectsAt } from './inputs/fields.ts';
 import type { KindDefinition } from './kind-types.ts';
@@ -52,7 +42,7 @@ export const yandexPolicies: PolicyCatalogue = {
       ...shown,
       ...kept,
       ...written,
-      ...(hasAcl(kindOf(declaration.action.resourceType)) && aclAfter(written, live?.change.diff['grants']?.desired)),
+      ...kindOf(declaration.action.resourceType).acl?.formsAfter(written, live?.change.diff ?? {}),
       labels: { ...objectOf(kept['labels']), ...objectOf(shown['labels']) },
     };
     const hasKnownLabels = isKnown(desired['labels'] ?? null) || typeof shown['labels'] !== 'string';
@@ -72,12 +62,6 @@ export const yandexPolicies: PolicyCatalogue = {
   },
   functions: { allowsEverybody },
 };
-
-/** New `grants` change `acl` too. `planned` has those that stay after a step has dropped the input. */
-function aclAfter(written: JsonObject, planned: Json | undefined): JsonObject {
-  const grants = written['grants'] ?? planned;
-  return grants === undefined ? {} : { grants, acl: aclNameOf(grants) };
-}
 
 /** Several zones are joined by commas, as a live node group's `zone_id` has them. */
 function zonesOf(values: JsonObject): string {

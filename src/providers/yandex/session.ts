@@ -18,14 +18,13 @@ import { assessChild } from './children/assess-write.ts';
 import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
 import { addressIdOf } from './deletion/delete-obstacles.ts';
-import { hasAcl } from './inputs/bucket-acl.ts';
 import { isId } from './inputs/formats.ts';
+import type { AclRules } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
 import { fillErrors, withFileVersions } from './machine/machine-files.ts';
 import { withMetadata } from './machine/metadata.ts';
 import type { YcWithFiles } from './machine/user-data-file.ts';
 import { urnOfLive } from './ownership-labels.ts';
-import { withStayingGrants } from './read/bucket-grants.ts';
 import { leavesOf } from './read/changed-values.ts';
 import { compare, undeclaredOf } from './read/compare.ts';
 import { NameTaken, Search } from './read/find-resource.ts';
@@ -151,7 +150,7 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   if (isChild(definition)) return await observeChild(definition, target, lookup.reads);
   const live = await lookup.live();
   if (live === null) return { kind: 'absent' };
-  const compared = hasAcl(definition) ? compareBucket(live, target) : compare(live, target);
+  const compared = definition.acl ? compareWithAcl(definition.acl, live, target) : compare(live, target);
   const found: PresentObservation = {
     kind: 'present',
     id: live.id,
@@ -172,8 +171,8 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   return withReadiness(await withStaleVersions(seen, live, target, lookup.reads), readiness);
 }
 
-function compareBucket(live: Live, target: Target) {
-  const { desired, baseline, pendingRemovals, warnings = [] } = withStayingGrants(live, target);
+function compareWithAcl(acl: AclRules, live: Live, target: Target) {
+  const { desired, baseline, pendingRemovals, warnings = [] } = acl.withStaying(live, target);
   const compared = compare(live, { ...target, desired });
   const undeclared = undeclaredOf({ ...live, fields: { ...live.fields, ...baseline } });
   return { ...compared, undeclared, pendingRemovals, warnings: [...compared.warnings, ...warnings] };

@@ -10,10 +10,8 @@ import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/delete-obstacles.ts';
 import { furtherUsers } from '../deletion/users-outside-run.ts';
-import { hasAcl } from '../inputs/bucket-acl.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { droppedRoles } from '../read/bucket-grants.ts';
 import { Search } from '../read/find-resource.ts';
 import { readinessOf } from '../read/readiness.ts';
 import { listInStack } from '../read/related-folders.ts';
@@ -52,7 +50,7 @@ export async function assessUpdate(live: Live, change: Change, target: Target, r
   const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
   const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
   const effects = [...effectsOfUpdate(live, change), ...(await triggersLeftBehind(live, change, target, reads))];
-  const lostParts = hasAcl(kindOf(live.kind)) ? droppedRoles(live, change, target) : [];
+  const lostParts = kindOf(live.kind).acl?.droppedRoles(live, change, target) ?? [];
   return {
     obstacles: [...namesakes, ...obstacles, ...ofStatus],
     warnings: [...effects, ...warnings],

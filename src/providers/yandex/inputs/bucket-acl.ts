@@ -24,7 +24,7 @@ import {
 } from '../../../core/values/value.ts';
 import { accepted, choiceField, type InputPath, listField, type Reading, rejected } from '../../kit/inputs.ts';
 import { isEverybody } from '../grants.ts';
-import type { Field, KindDefinition, Words } from '../kind-types.ts';
+import type { Field, Words } from '../kind-types.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
 import { freeText, word } from '../yc/response-schemas.ts';
 import { itemNaming, sorted } from './fields.ts';
@@ -65,11 +65,6 @@ export const GRANTS: Field = {
   asDeclared: (live, declared) =>
     Array.isArray(declared) && jsonEquals(rowsOf(live), rowsOf(declared)) ? declared : live,
 };
-
-/** A database user has an input `grants` too. */
-export function hasAcl(definition: KindDefinition | null): boolean {
-  return definition?.fields.some(({ input }) => input === GRANTS.input) === true;
-}
 
 function readEntries(entries: readonly Value[], path: InputPath): Reading {
   const shown = entries.map((entry) => objectOf(display(entry)));

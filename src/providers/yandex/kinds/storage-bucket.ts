@@ -19,6 +19,7 @@ import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
+import { BUCKET_ACL } from '../read/bucket-grants.ts';
 import { bool, freeText, GIB, id, int, listOf, timestamp, word } from '../yc/response-schemas.ts';
 import { kmsKey } from './kms-key.ts';
 import { serviceAccount } from './service-account.ts';
@@ -100,6 +101,7 @@ export const storageBucket = defineKind({
     ...BUCKET_SETTINGS,
   ],
   peers: { list: 'grants', input: 'service_account_dependency', field: 'service_account_id', kind: serviceAccount },
+  acl: BUCKET_ACL,
   effects: [
     { sort: 'default', fields: ['default_storage_class'] },
     defaultKey('kms_key_id'),

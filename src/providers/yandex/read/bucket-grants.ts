@@ -14,10 +14,25 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
-import { granteeOf, hasAcl, hasCustomAcl, PREDEFINED_ACLS, rolesInAcl } from '../inputs/bucket-acl.ts';
+import { aclNameOf, granteeOf, hasCustomAcl, ifGrantsStay, PREDEFINED_ACLS, rolesInAcl } from '../inputs/bucket-acl.ts';
 import { without } from '../inputs/fields.ts';
-import type { KindDefinition } from '../kind-types.ts';
+import type { AclRules, StayingEntries } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
+
+export const BUCKET_ACL: AclRules = {
+  field: 'grants',
+  rolesIn: rolesInAcl,
+  withStaying: withStayingGrants,
+  withPlanned: withPlannedGrants,
+  withReplaced: withReplacedGrants,
+  droppedRoles,
+  formsAfter,
+  repeatedForm: (fields, unsure) => (hasCustomAcl(fields) && !unsure.includes('acl') ? 'acl' : 'grants'),
+  ifUnchanged: ifGrantsStay,
+  acceptedFields,
+  watched: watchedAcl,
+  undoingOnce: undoingAclOnce,
+};
 
 const declaresAcl = (values: ValueObject | Diff): boolean => 'acl' in values || 'grants' in values;
 
@@ -29,7 +44,7 @@ const rolesIn = (grants: Json) => rolesInAcl({ grants }).map(({ role, member }) 
  * The step's values with the ACL that its update must leave. A step that has dropped `grants` revokes those that its
  * stack applied. It keeps the others, but its baseline does not accept them, so they stay drift.
  */
-export function withStayingGrants({ fields }: Live, target: Target) {
+function withStayingGrants({ fields }: Live, target: Target): StayingEntries {
   const { desired, recorded, history, purpose, sparedEntries } = target;
   const [live, spared] = [listOf(fields['grants']), sparedEntries?.entries ?? []];
   const applied = objectOf(recorded)['grants'];
@@ -46,16 +61,16 @@ export function withStayingGrants({ fields }: Live, target: Target) {
   };
 }
 
-/** The fields that enter the baseline after an update. See `withStayingGrants`. */
-export function acceptedFields(definition: KindDefinition, { fields }: Live, desired: ValueObject, diff: Diff) {
-  return hasAcl(definition) && 'grants' in diff && !declaresAcl(desired) ? { ...fields, ...NO_GRANTS } : fields;
+/** The grants that stay after a dropped input are not accepted. See `withStayingGrants`. */
+function acceptedFields({ fields }: Live, desired: ValueObject, diff: Diff) {
+  return 'grants' in diff && !declaresAcl(desired) ? { ...fields, ...NO_GRANTS } : fields;
 }
 
 /**
  * The roles that go with a dropped input, or with a custom list that `acl` ends. No declared field has them, so the
  * digest must take them from here.
  */
-export function droppedRoles({ fields }: Live, { diff }: Change, { desired, recorded }: Target): readonly string[] {
+function droppedRoles({ fields }: Live, { diff }: Change, { desired, recorded }: Target): readonly string[] {
   const hasList = 'grants' in objectOf(recorded) || hasCustomAcl(fields);
   if ('grants' in desired || !hasList || !declaresAcl(diff)) return [];
   return without(rolesIn(fields['grants'] ?? []), rolesIn(diff['grants']?.desired ?? []));
@@ -74,15 +89,20 @@ function withEntries(desired: ValueObject, entries: readonly Json[]): ValueObjec
   return further.length === 0 ? desired : { ...desired, grants: [...declared, ...further] };
 }
 
-/** The values that an update sends: the step's own, with the live grants that the planned `diff` keeps. */
-export function withPlannedGrants(definition: KindDefinition, desired: ValueObject, { grants }: Diff): ValueObject {
-  if (grants === undefined || !hasAcl(definition)) return desired;
+function withPlannedGrants(desired: ValueObject, { grants }: Diff): ValueObject {
+  if (grants === undefined) return desired;
   const [planned, live] = [listOf(grants.desired), listOf(grants.actual)];
   return withEntries({ grants: [], ...desired }, without(planned, without(planned, live)));
 }
 
+/** New `grants` change `acl` too. The diff has those that stay after a step has dropped the input. */
+function formsAfter(written: JsonObject, diff: Diff): JsonObject {
+  const grants = written['grants'] ?? diff['grants']?.desired;
+  return grants === undefined ? {} : { grants, acl: aclNameOf(grants) };
+}
+
 /** A new `acl` ends the grants of a custom list, which its diff does not name. This shows them to the dangers. */
-export function withReplacedGrants(change: Change, { fields }: Live): Change {
+function withReplacedGrants(change: Change, { fields }: Live): Change {
   if (!('acl' in change.diff) || !hasCustomAcl(fields)) return change;
   const live = listOf(fields['grants']);
   const sides = (diff: Diff) => {
@@ -100,7 +120,7 @@ export function withReplacedGrants(change: Change, { fields }: Live): Change {
 }
 
 /** For a baseline: `acl` says all of a predefined list, and a step that declares one form has declared both. */
-export function watchedAcl(fields: JsonObject, desired: JsonObject) {
+function watchedAcl(fields: JsonObject, desired: JsonObject) {
   return {
     values: { grants: PREDEFINED_ACLS.has(textAt(fields, 'acl')) ? [] : (fields['grants'] ?? []) },
     choices: ['access', 'group'],
@@ -109,7 +129,7 @@ export function watchedAcl(fields: JsonObject, desired: JsonObject) {
 }
 
 /** The former `acl` also puts `grants` back, and a command can't have both. */
-export function undoingAclOnce(undo: Undo): Undo {
+function undoingAclOnce(undo: Undo): Undo {
   return (formers, otherFields) => {
     const isPredefined = formers.some(({ path, value }) => path === 'acl' && PREDEFINED_ACLS.has(String(value)));
     const others = formers.filter(({ path }) => path !== 'grants');

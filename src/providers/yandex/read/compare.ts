@@ -31,7 +31,6 @@ import { changeOfFields, undeclaredAmong } from '../../kit/build-change.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual, usualAt } from '../define-kind.ts';
-import { hasAcl } from '../inputs/bucket-acl.ts';
 import { isReservedLabel, unsendableLabels } from '../inputs/labels.ts';
 import { declaredItems, METADATA_ITEMS } from '../inputs/machine-settings.ts';
 import type { Field } from '../kind-types.ts';
@@ -41,7 +40,6 @@ import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from '
 import { withKeyRing } from '../machine/metadata.ts';
 import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
 import { undoOf } from '../watching/undo-drift.ts';
-import { undoingAclOnce, watchedAcl, withReplacedGrants } from './bucket-grants.ts';
 import { withoutCredentials } from './credentials.ts';
 import { furtherResets, sourceOfSetting } from './resets.ts';
 import { specDigest, specOf } from './spec.ts';
@@ -72,7 +70,7 @@ export function compare(
   | 'successorNeeds'
 > {
   const { declaration, desired } = target;
-  const { fields, noun, hidden, input } = kindOf(live.kind);
+  const { fields, noun, hidden, input, acl } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
   const state = hiddenState(live, target);
   // The live label is left as it is, so that later plans can still warn.
@@ -104,7 +102,7 @@ export function compare(
     undeclared: undeclaredOf(live),
     furtherResets: () => furtherResets(live, target, outgrown),
     change: {
-      ...withReplacedGrants(change, live),
+      ...(acl?.withReplaced(change, live) ?? change),
       fixed: [...hiddenFields, ...change.fixed],
       refusals: refusal === undefined ? [] : [refusal],
       ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
@@ -216,7 +214,7 @@ export function undeclaredOf(
   const { kind, fields, labels, metadata, watchedSettings = {} } = live;
   const late = listedLateFields('yandex', kind);
   return (desired) => {
-    const all = kindOf(kind).fields;
+    const { fields: all, acl } = kindOf(kind);
     // A list of ids shows the same as the field of one id, so only one of them is watched.
     const listed = all.filter(({ input }) => input.key in objectOf(desired)).map(({ isListOf }) => isListOf);
     // A step that declares such an input now has made the read look it up. No baseline has it.
@@ -244,26 +242,27 @@ export function undeclaredOf(
       ...(metadata && { metadata }),
       ...watched?.(objectOf(desired)),
     };
-    const acl = hasAcl(kindOf(kind)) ? watchedAcl(fields, objectOf(desired)) : null;
-    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...acl?.values, ...others });
+    const ofAcl = acl?.watched(fields, objectOf(desired));
+    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...ofAcl?.values, ...others });
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
     const find = undeclaredAmong(
       watchedFields,
-      [...choices, ...(acl?.choices ?? [])],
+      [...choices, ...(ofAcl?.choices ?? [])],
       [...keyed, 'metadata'],
       defaultAt,
     );
+    const undo = undoOf(all, watchedFields);
     return {
-      ...withKeyRing(find({ ...objectOf(desired), ...acl?.declared, metadata: items })),
+      ...withKeyRing(find({ ...objectOf(desired), ...ofAcl?.declared, metadata: items })),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
       // An older baseline's `acl` shows whether somebody has emptied `grants`.
-      withoutInput: Object.keys({ ...watchedSettings, ...acl?.values }),
+      withoutInput: Object.keys({ ...watchedSettings, ...ofAcl?.values }),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
       differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
       sourceOf: (setting) => sourceOfSetting(kindOf(kind), setting, objectOf(desired)),
-      undo: undoingAclOnce(undoOf(all, watchedFields)),
+      undo: acl?.undoingOnce(undo) ?? undo,
       omitted: unwatchedParts(live, objectOf(desired)),
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
     };

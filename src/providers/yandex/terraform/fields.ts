@@ -19,7 +19,6 @@ import { memberOrNull } from '../../kit/terraform/json.ts';
 import { allMarkedIn } from '../../kit/terraform/sensitive.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual } from '../define-kind.ts';
-import { hasAcl, hasCustomAcl } from '../inputs/bucket-acl.ts';
 import type { Field } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { attributesOf, hasValue, lacks, storedCode, unknownAttributes } from './drift-attributes.ts';
@@ -102,8 +101,8 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
 
 /** A bucket's ACL is compared in one form: a custom one by its grants. */
 function repeatedFields({ kind, fields }: Live, unsure: readonly string[]): readonly string[] {
-  if (!hasAcl(kindOf(kind))) return [];
-  return hasCustomAcl(fields) && !unsure.includes('acl') ? ['acl'] : ['grants'];
+  const { acl } = kindOf(kind);
+  return acl === undefined ? [] : [acl.repeatedForm(fields, unsure)];
 }
 
 interface Known extends Pick<Surroundings, 'closed'> {

@@ -15,7 +15,6 @@ import {
 } from '../../watcher-port.ts';
 import { findKind, kindOf } from '../actions.ts';
 import { parseChildId } from '../children/identity.ts';
-import { hasAcl, rolesInAcl } from '../inputs/bucket-acl.ts';
 import { allUses, type Live } from '../live-resource.ts';
 import { grantKind, policiesOn, policiesOnFolder } from '../watching/uncovered-grants.ts';
 import type { Reads } from '../yc/reads.ts';
@@ -111,7 +110,7 @@ export async function grantsOn(resource: string, reads: Reads): Promise<readonly
 }
 
 function grantsInAcl({ kind, id, fields }: Live): readonly PlainGrant[] {
-  const roles = hasAcl(kindOf(kind)) ? rolesInAcl(fields) : [];
+  const roles = kindOf(kind).acl?.rolesIn(fields) ?? [];
   return roles.map(({ role, member }) => ({ resource: `${kind}/${id}`, role, member }));
 }
 

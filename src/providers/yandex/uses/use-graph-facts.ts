@@ -8,7 +8,6 @@ import { textsIn } from '../../../core/value-paths.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { findKind, kindOf } from '../actions.ts';
 import { alternativesTo, fieldKey } from '../define-kind.ts';
-import { hasAcl } from '../inputs/bucket-acl.ts';
 import { objectsAt } from '../inputs/fields.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { AUTO_DELETED, allUses, type Deployment, type Live } from '../live-resource.ts';
@@ -45,7 +44,7 @@ export const uses: ProviderCatalogue['uses'] = {
 function liveValues({ undeclared, change, resource, usage }: PresentObservation, side: Side): JsonObject {
   const definition = findKind(textAt(objectOf(resource), 'kind'));
   // The fields name the attached disks too, and follow an update. A grant that no step declares keeps no account.
-  const noUses = hasAcl(definition) ? ['grants'] : [AUTO_DELETED];
+  const noUses = [definition?.acl?.field ?? AUTO_DELETED];
   const values = { ...omit(undeclared?.({}).live ?? {}, noUses), ...change[side], ...usage?.(side) };
   return side === 'before' || definition === null ? values : omit(values, outdatedBy(definition, change));
 }
@@ -107,7 +106,7 @@ function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] 
   });
   return ({ resourceType, lastDesired, live = null }) => {
     const definition = findKind(resourceType);
-    if (definition === null || definition.isGrant || hasAcl(definition) || grants.length === 0) return [];
+    if (definition === null || definition.isGrant || definition.acl || grants.length === 0) return [];
     const named = usedIdsIn(definition.uses, [lastDesired, live]);
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };

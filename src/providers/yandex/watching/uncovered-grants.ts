@@ -14,7 +14,6 @@ import { childId, parentsOf, parseChildId } from '../children/identity.ts';
 import { readParent } from '../children/parents.ts';
 import { CLOUD_KIND } from '../cloud-kind.ts';
 import { isEverybody } from '../grants.ts';
-import { hasAcl } from '../inputs/bucket-acl.ts';
 import { isId } from '../inputs/formats.ts';
 import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Reads } from '../yc/reads.ts';
@@ -60,7 +59,7 @@ export async function findUncoveredGrants(reads: Reads, query: GrantsQuery): Pro
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
     unsearched: mine.filter(isUnsearched).length,
     unsearchedBuckets: mine.flatMap(
-      ({ resourceType, resourceId }) => (hasAcl(findKind(resourceType)) && resourceId) || [],
+      ({ resourceType, resourceId }) => (findKind(resourceType)?.acl && resourceId) || [],
     ),
   };
 }

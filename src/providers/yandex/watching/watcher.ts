@@ -23,7 +23,6 @@ import { isChild } from '../children/child.ts';
 import { parseChildId } from '../children/identity.ts';
 import { isIdleVolume } from '../import/auto-created.ts';
 import { surveyAll } from '../import/survey-folder.ts';
-import { hasAcl } from '../inputs/bucket-acl.ts';
 import { isId } from '../inputs/formats.ts';
 import { plainName } from '../inputs/names.ts';
 import type { KindDefinition, OperationMetadata, Words } from '../kind-types.ts';
@@ -239,6 +238,7 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
   const { scope, bootDisks, usageOf, billedFieldsOf } = folder;
   const { kind, id, labels } = live;
   const fields = isDeclarable(live) ? live.fields : live.sizes;
+  const acl = findKind(kind)?.acl;
   const hasNoStep = !isDeclarable(live) || live.undeclarable !== undefined;
   return {
     urn: urnOf(live),
@@ -252,7 +252,7 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     variant: variantOf(live),
     finding: { about: 'unmanaged', type: kind, id, scope },
     // `acl` has a bucket's danger, in the words that the nightly issue remembers.
-    fields: () => (hasAcl(findKind(kind)) ? omit(fields, ['grants']) : fields),
+    fields: () => (acl === undefined ? fields : omit(fields, [acl.field])),
     billedFields: () => billedFieldsOf(live),
     parts: bootDisks.filter((disk) => disk.id === fields['boot_disk_id']).map((disk) => foundResource(disk, folder)),
     policies: policiesOn(live),

@@ -2,17 +2,15 @@ import { baselineOf } from '../../../core/changes/baseline.ts';
 import type { Change } from '../../../core/changes/change.ts';
 import { blockedFailure, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
-import { displayObject, type JsonObject, omit } from '../../../core/values/value.ts';
+import { displayObject, type JsonObject, omit, type ValueObject } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../write-records.ts';
 import { fieldKey } from '../define-kind.ts';
-import { ifGrantsStay } from '../inputs/bucket-acl.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
 import { rememberedMetadata, withDeclaredItems } from '../machine/metadata.ts';
 import { mayManage } from '../ownership-labels.ts';
-import { acceptedFields, withPlannedGrants } from '../read/bucket-grants.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../read/compare.ts';
 import { versionMemory } from '../read/hidden-variables.ts';
 import { readinessOf } from '../read/readiness.ts';
@@ -30,7 +28,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   const { yc, definition } = write;
   const { id, declaration, observation: planned } = write.operation;
   if (id === null || planned == null) throw blockedFailure('unknown_value', 'The id of the resource is not known.');
-  const desired = withPlannedGrants(definition, write.operation.desired, planned.change.diff);
+  const desired = sentValues(write, planned);
   // A late variable may spoil the file, and that must show before the first command.
   if (COMPOSE.digest in planned.change.diff) await contentToSend(COMPOSE, write.operation, yc.userData);
   const read = async () => withItems(write, await readWhole(yc, definition, id));
@@ -77,7 +75,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   // An update changes only declared items, which no baseline has.
   const metadata =
     definition.requests.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
-  const fields = acceptedFields(definition, after, write.operation.desired, planned.change.diff);
+  const fields = definition.acl?.acceptedFields(after, write.operation.desired, planned.change.diff) ?? after.fields;
   return {
     kind: 'done',
     id,
@@ -102,10 +100,15 @@ export function notKept(fields: readonly string[]): readonly Diagnostic[] {
   return fields.length === 0 ? [] : [diagnostic('VALUE_NOT_KEPT', detail, { severity: 'warning', hint })];
 }
 
+function sentValues({ definition, operation: { desired } }: YcWrite, { change }: PresentObservation): ValueObject {
+  return definition.acl?.withPlanned(desired, change.diff) ?? desired;
+}
+
 /** Compares a new read with the step, as the plan compared its own. */
-function asPlanRead({ definition, operation }: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
+function asPlanRead(write: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
+  const { definition, operation } = write;
   const { declaration } = operation;
-  const desired = withPlannedGrants(definition, operation.desired, planned.change.diff);
+  const desired = sentValues(write, planned);
   // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
   const addresses = definition.dependencies.filter(
     ({ kind, field }) => kind.links.isUsedByIp && field in planned.actual,
@@ -166,7 +169,7 @@ async function sendAll(
       throw write.uncertain(
         'the response does not show the requested change (INVALID_RESPONSE).',
         null,
-        ifGrantsStay(sent),
+        write.definition.acl?.ifUnchanged(sent) ?? '',
       );
   }
   return live;
