@@ -90,6 +90,8 @@ export interface ServiceKnobs {
   readonly missing?: 'named' | 'vague' | 'denied';
   /** `cluster create` is refused without `--user` and `--database`. */
   readonly clusterNeedsUser?: boolean;
+  /** A restored cluster gets its source's labels, security groups and deletion protection, unless a flag sets them. */
+  readonly restoreCopies?: boolean;
   /** Of several `--record` for one set, only the last counts. */
   readonly lastRecordWins?: boolean;
   readonly replaceSetsTtl?: boolean;

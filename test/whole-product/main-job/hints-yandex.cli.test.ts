@@ -50,7 +50,7 @@ const nodes = {
 const ofProd = (cloud: YcCloud, words: string) => stored(cloud, words).filter(({ folderId }) => folderId === FOLDER);
 
 /** A restore makes a second cluster, with the users and databases of the first. */
-async function restore(person: Person<YcCloud>): Promise<void> {
+async function restore(person: Person<YcCloud>, isPinned = true): Promise<void> {
   const { cloud } = person;
   await person.start({ ...network, ...stocks('pg', 'db'), owner: stock('owner', { password: undefined }) });
   const creates = cloud.fake
@@ -65,7 +65,7 @@ async function restore(person: Person<YcCloud>): Promise<void> {
       .replace('--name pg', '--name restored');
     await cloud.yc(...line.replace(idOf('pg'), idOf('restored')).split(' '));
   }
-  person.vary('pg', { name: 'restored' }, { resource_id: idOf('restored') });
+  person.vary('pg', { name: 'restored' }, isPinned ? { resource_id: idOf('restored') } : {});
 }
 
 const changing =
@@ -249,6 +249,14 @@ const scenes: Record<string, Scene<YcCloud>> = {
     deletes: ['it'],
   },
   'a restored cluster': { provoke: (person) => restore(person).then(() => withoutPrune(person)) },
+  'a restored cluster by its name alone': {
+    provoke: (person) => restore(person, false).then(() => person.flags.push('--prune')),
+    says: 'Switch to a restored cluster',
+  },
+  "a restored cluster's name by mistake": {
+    provoke: (person) => restore(person, false).then(() => person.vary('pg', { name: 'pg' })),
+    mistake: (person) => person.vary('pg', { name: 'restored' }),
+  },
   'a restored cluster under --prune': {
     provoke: (person) => restore(person).then(() => person.flags.push('--prune')),
   },

@@ -108,6 +108,7 @@ const ycSeed = z.strictObject({
           partLists: z.optional(z.enum(['array', 'object'])),
           missing: z.optional(z.enum(['named', 'vague', 'denied'])),
           clusterNeedsUser: flag,
+          restoreCopies: flag,
           lastRecordWins: flag,
           replaceSetsTtl: flag,
           bareTxt: flag,

@@ -200,7 +200,7 @@ function read(service: Service, world: World, one: Stored): JsonObject {
 
 function viewOf({ statuses, view }: Service, world: World, one: Stored): JsonObject {
   const [ready, creating = ready, updating = ready] = statuses ?? [];
-  const isNew = /create$|request$/.test(world.state.operations[one.operation ?? '']?.description ?? '');
+  const isNew = /(create|request|restore)$/.test(world.state.operations[one.operation ?? '']?.description ?? '');
   const ofOperation = isBusy(world, one) ? (isNew ? creating : updating) : ready;
   const status = one.creatingReads ? creating : ofOperation;
   return message({ status, ...one.row, ...view?.(one), labels: nonEmpty(objectAt(one.row, 'labels') ?? {}) });

@@ -14,6 +14,7 @@ import { message } from '../cli/output.ts';
 import type { Call, Command } from '../resources/command.ts';
 import { checkDiskStep } from '../resources/disk.ts';
 import { byId } from '../resources/lookup.ts';
+import { newId } from '../world/ids.ts';
 import { partOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
 import {
@@ -24,6 +25,7 @@ import {
   type Service,
   type Setting,
   serviceCommands,
+  stored,
   targetIn,
 } from './define.ts';
 import { bytes, choice, each, idOf, idsOf, PROTECTION, within } from './flag-values.ts';
@@ -101,20 +103,64 @@ const CLUSTER: Service = {
       partOf(cluster, 'database').push({ ...DATABASE.defaults, name: one.text('name'), owner: one.text('owner') });
     if (call.world.knobs.services?.clusterNeedsUser && cluster.parts['user'] === undefined)
       throw invalidField('user_specs', 'At least one user is required');
-    if (
-      /^(local-ssd|.*-nonreplicated)$/.test(call.flags.text('disk-type') ?? '') &&
-      call.flags.texts('host').length < 3
-    )
-      throw invalid('This disk type requires at least 3 hosts');
-    cluster.parts['hosts'] = each(call, 'host', ['zone-id', 'subnet-id', 'assign-public-ip']).map((host, index) => {
-      const subnet = byId(call, 'subnet', host.text('subnet-id'));
-      if (subnet.zoneId !== host.text('zone-id') || subnet.networkId !== cluster.row['network_id'])
-        throw invalid(`Subnet ${subnet.id} is not in the zone and network of the host`);
-      const name = `rc1-${index}${cluster.id}.mdb.yandexcloud.net`;
-      return { name, zone_id: subnet.zoneId, subnet_id: subnet.id, assign_public_ip: host.bool('assign-public-ip') };
-    });
+    placeHosts(call, cluster);
   },
 };
+
+function placeHosts(call: Call, cluster: Stored): void {
+  if (/^(local-ssd|.*-nonreplicated)$/.test(call.flags.text('disk-type') ?? '') && call.flags.texts('host').length < 3)
+    throw invalid('This disk type requires at least 3 hosts');
+  cluster.parts['hosts'] = each(call, 'host', ['zone-id', 'subnet-id', 'assign-public-ip']).map((host, index) => {
+    const subnet = byId(call, 'subnet', host.text('subnet-id'));
+    if (subnet.zoneId !== host.text('zone-id') || subnet.networkId !== cluster.row['network_id'])
+      throw invalid(`Subnet ${subnet.id} is not in the zone and network of the host`);
+    const name = `rc1-${index}${cluster.id}.mdb.yandexcloud.net`;
+    return { name, zone_id: subnet.zoneId, subnet_id: subnet.id, assign_public_ip: host.bool('assign-public-ip') };
+  });
+}
+
+/** A copy of a cluster's row, users and databases. It outlives the cluster. */
+const BACKUP: Service = { words: 'managed-postgresql backup', noun: 'Backup', idPrefix: 'mdb', view: sourceIdOf };
+
+function sourceIdOf({ id }: Stored): JsonObject {
+  return { source_cluster_id: id.split(':')[0] };
+}
+
+function backUp({ world }: Call, { id: clusterId, folderId, row, parts }: Stored): void {
+  const id = `${clusterId}:${newId(BACKUP.idPrefix)}`;
+  const { user = [], database = [] } = parts;
+  const backup: Stored = {
+    id,
+    folderId,
+    row: { id, folder_id: folderId, created_at: world.now() },
+    parts: structuredClone({ source: [row], user, database }),
+  };
+  world.state.services[BACKUP.words] = { ...world.state.services[BACKUP.words], [id]: backup };
+}
+
+/** A restore is a create whose users and databases come from a backup. */
+const RESTORED: Service = {
+  ...CLUSTER,
+  createVerb: 'restore',
+  required: ['backup-id', 'network-id', 'host'],
+  settings: { ...CLUSTER.settings, 'backup-id': { type: 'string', path: 'health', value: () => 'ALIVE' } },
+  lacks: { restore: ['user', 'database', 'disk-size-autoscaling', 'maintenance-window', 'performance-diagnostics'] },
+  created(call, cluster) {
+    const { row, parts } = cluster;
+    const backup = structuredClone(stored(BACKUP, call.world, call.flags.text('backup-id') ?? ''));
+    const [source = {}] = partOf(backup, 'source');
+    for (const part of ['user', 'database'])
+      parts[part] = partOf(backup, part).map((one) => ({ ...one, cluster_id: cluster.id }));
+    row['config'] = { version: objectAt(source, 'config')?.['version'], ...objectAt(row, 'config') };
+    if (call.world.knobs.services?.restoreCopies)
+      for (const key of ['labels', 'security_group_ids', 'deletion_protection']) row[key] ??= source[key];
+    placeHosts(call, cluster);
+  },
+};
+
+function commandOf(service: Service, verb: string): readonly Command[] {
+  return serviceCommands(service).filter(({ words }) => words === `${service.words} ${verb}`);
+}
 
 function timeOfDay(text: string): JsonObject {
   const [, hours, minutes] = /^([01]\d|2[0-3]):([0-5]\d):[0-5]\d$/.exec(text) ?? [];
@@ -334,6 +380,9 @@ function partCommands(part: Part): readonly Command[] {
 export const postgresqlCommands: readonly Command[] = [
   ...serviceCommands(CLUSTER),
   edit(CLUSTER, 'update-config', { set: 'list' }, updateConfig),
+  edit(CLUSTER, 'backup', {}, backUp),
+  ...commandOf(BACKUP, 'list'),
+  ...commandOf(RESTORED, 'restore'),
   ...[USER, DATABASE].flatMap(partCommands),
   {
     words: 'managed-postgresql hosts list',

@@ -5,7 +5,7 @@ import { type Diagnostic, diagnosticsOf } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { failureOf, readinessErrors } from '../../../core/steps/readiness.ts';
 import { type Assessment, bySeverity } from '../../../core/steps/write-assessment.ts';
-import { objectOf, textAt } from '../../../core/values/value.ts';
+import { mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/delete-obstacles.ts';
@@ -30,7 +30,9 @@ export async function assessCreate(
 ): Promise<Assessment> {
   const { create } = kindOf(target.declaration.action.resourceType);
   const search = new Search(reads, target);
-  const old = replaces && { id: replaces.id ?? '', name: textAt(objectOf(replaces.resource), 'name') };
+  const resource = objectOf(replaces?.resource);
+  const labels = mapMembers(objectOf(resource['labels']), String);
+  const old = replaces && { id: replaces.id ?? '', name: textAt(resource, 'name'), labels };
   // For any other create, the search has shown that the name is free.
   const namesakes = old === null ? [] : await search.renameBlockers(old);
   const { blocker, exclusiveUses } = (await readClaims(target, null, reads, old?.id)) ?? {};

@@ -148,7 +148,7 @@ export async function describeChild(
 ): Promise<PresentObservation> {
   const { parent, item, older } = found;
   const { keyOf, inspect } = definition.child;
-  const applied = target.applied ?? appliedValues(definition, target, item);
+  const applied = target.applied ?? appliedValues(definition, target, found);
   const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
   const pendingOf = ({ kind }: KindDefinition) =>
     (target.pending?.size ? (target.peers ?? []) : [])
@@ -195,17 +195,20 @@ function unreadFieldsOf({ fields }: ChildKind): readonly string[] {
 }
 
 /** The values that were last sent, for the fields that no read shows. A marker's digest says which; else the log does. */
-function appliedValues({ child }: ChildKind, target: ChildTarget, item: Item): JsonObject {
+function appliedValues(definition: ChildKind, target: ChildTarget, { parent, item }: Child): JsonObject {
   const { declaration, desired, recorded, interrupted } = target;
-  if (child.keyOf === undefined) {
+  if (definition.child.keyOf === undefined) {
     if (markerOf(item) === null) return objectOf(recorded ?? displayObject(desired));
     const candidates = [displayObject(desired), objectOf(interrupted?.fact?.desired), objectOf(recorded)];
     return candidates.find((values) => shortDigest(values) === markerOf(item)?.spec) ?? {};
   }
+  // A namesake in another parent never got the logged values: a restored cluster's user has the backup's password.
+  const loggedParent = parseChildId(definition, target.resourceId)?.parent ?? parent;
+  const sent = loggedParent.id === parent.id ? objectOf(recorded) : {};
   if (interrupted?.fact !== undefined)
-    return objectOf(interrupted.operationState === 'succeeded' ? interrupted.fact.desired : recorded);
+    return interrupted.operationState === 'succeeded' ? objectOf(interrupted.fact.desired) : sent;
   const isFromFact = !('dependencies' in declaration.options);
-  return isFromFact ? displayObject(desired) : objectOf(recorded);
+  return isFromFact ? displayObject(desired) : sent;
 }
 
 /** Without a marker, only its operation proves that this run made a user, a database or a grant. */

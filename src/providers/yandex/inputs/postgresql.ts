@@ -22,3 +22,5 @@ export const userNameRule = unreserved(
   /^(admin|repl|monitor|postgres|mdb_(admin|monitor|replication)|pg_.*)$/,
 );
 export const databaseNameRule = unreserved(postgresNameRule, /^(postgres|template[01])$/);
+
+export const SEE_RESTORE = 'See "Switch to a restored cluster" in docs/guides/drift.md of infra.';

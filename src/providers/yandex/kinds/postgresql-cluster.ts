@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { valueAt } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
@@ -20,7 +20,7 @@ import type { Update } from '../inputs/change-modes.ts';
 import { DELETION_PROTECTION, gibField, itemNaming, objectsAt, sorted, switchField } from '../inputs/fields.ts';
 import { postgresNameRule, wordRule, zoneRule } from '../inputs/formats.ts';
 import { checkDiskStep } from '../inputs/platforms.ts';
-import { INITIAL } from '../inputs/postgresql.ts';
+import { INITIAL, SEE_RESTORE } from '../inputs/postgresql.ts';
 import { CLUSTER_EFFECTS } from '../inputs/postgresql-effects.ts';
 import {
   ACCESS_KEYS,
@@ -153,7 +153,10 @@ export const postgresqlCluster = defineKind({
       ...['--user', `name=${INITIAL},generate-password=true,conn-limit=10`],
       ...['--database', `name=${INITIAL},owner=${INITIAL}`],
     ],
-    notes: () => [COMES_WITH],
+    notes: ({ resourceId, plan }, replaces) => [
+      ...(resourceId !== null && plan !== null && replaces === null ? [backupsOutlive(resourceId)] : []),
+      COMES_WITH,
+    ],
   },
   update: { commands: (change) => [...upgrade(change), ...change.update, ...settingCommands(change)] },
   traits: { isContainer: true },
@@ -195,6 +198,11 @@ export const postgresqlCluster = defineKind({
     },
   },
 });
+
+function backupsOutlive(clusterId: string): Diagnostic {
+  const detail = `The cluster ${clusterId} is gone. Yandex Cloud keeps its backups for seven days.`;
+  return diagnostic('NOT_FOUND', detail, { severity: 'note', hint: SEE_RESTORE });
+}
 
 /** This name always leads to the current master. */
 function endpointOf(clusterId: string): JsonObject {

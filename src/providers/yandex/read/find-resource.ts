@@ -1,6 +1,7 @@
 import {
   ANOTHER_NAME,
   editsOfMovingSteps,
+  inputEdit,
   logicalIdEdit,
   NEW_LOGICAL_ID,
   NEW_NAME,
@@ -21,11 +22,12 @@ import { withoutKeys } from '../../../core/steps/address.ts';
 import { displayObject, isJsonObject, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import type { OperationFinding } from '../../write-records.ts';
-import { findKind, kindOf } from '../actions.ts';
-import { isChild } from '../children/child.ts';
-import { declaredParent } from '../children/identity.ts';
+import { CHILD_KINDS, findKind, kindOf } from '../actions.ts';
+import { type ChildKind, isChild } from '../children/child.ts';
+import { declaredParent, parentsOf } from '../children/identity.ts';
 import { livesThrough } from '../define-kind.ts';
 import { isId } from '../inputs/formats.ts';
+import { SEE_RESTORE } from '../inputs/postgresql.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { type Live, RESOURCE_LABEL, SPEC_LABEL } from '../live-resource.ts';
 import {
@@ -48,6 +50,8 @@ import { listInStack, readUsed } from './related-folders.ts';
 import { specOf } from './spec.ts';
 
 type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded' | 'urnsOf' | 'stackUrns' | 'plan'>;
+
+type Named = Pick<Live, 'id' | 'name' | 'labels'>;
 
 /** The only obstacle is another resource with the desired name. */
 export class NameTaken extends DiagnosticError {
@@ -185,11 +189,25 @@ export class Search {
     });
   }
 
-  async renameBlockers(live: Pick<Live, 'id' | 'name'>): Promise<readonly Diagnostic[]> {
+  async renameBlockers(live: Named): Promise<readonly Diagnostic[]> {
     if (!this.#hasOtherName(live)) return [];
     const { found } = await listWithName(this.#reads, this.#definition, this.#name);
     const holder = found.find((item) => item.name === this.#name && item.id !== live.id);
-    return holder === undefined ? [] : [{ ...nameConflict(holder, this.#owner), urn: urnOfLive(holder) }];
+    if (holder === undefined) return [];
+    const why = { ...nameConflict(holder, this.#owner), urn: urnOfLive(holder) };
+    const mayBeRestored = holdsDatabases(this.#definition) && mayManage(holder, this.#wanted.declaration);
+    return [mayBeRestored ? { ...why, hint: this.#wayToRestored(live, holder) } : why];
+  }
+
+  /** The step has the name of `restored` already. A rename would only give that name to the damaged data. */
+  #wayToRestored(old: Named, restored: Live): Hint {
+    return advice`If you did not mean that cluster, check the name. ${this.#wayToSwitch(old, restored.id)}. ${SEE_RESTORE}`;
+  }
+
+  /** A restore may have copied the labels to `twin`, so deleting either cluster could lose the only good data. */
+  #wayPastTwin(live: Live, twin: Live): Hint {
+    if (twin.name === this.#name) return this.#wayToRestored(live, twin);
+    return advice`To stay with ${live.id}, remove the infra labels of ${twin.id}. To switch to ${twin.id}, write ${nameEdit(twin)}; the next plan has the remaining commands. ${SEE_RESTORE}`;
   }
 
   /** `resource_id` may name a successor of the logged resource. While that one exists, the log would lose it. */
@@ -201,9 +219,9 @@ export class Search {
   }
 
   /** Its labels tie the step to the `old` resource, and so does the log, which also ties the steps of its contents. */
-  #wayToSwitch(old: Live, given: string): Hint {
+  #wayToSwitch(old: Named, given: string): Hint {
     const { declaration, resourceId, plan } = this.#wanted;
-    const contents = (this.#wanted.stackUrns?.() ?? []).filter((urn) => {
+    const contents = [...new Set(this.#wanted.stackUrns?.())].filter((urn) => {
       const owned = plan?.logged.owned.get(urn);
       const kind = owned && findKind(owned.resourceType);
       return kind && isChild(kind) && declaredParent(kind, objectOf(owned.lastDesired))?.id === old.id;
@@ -215,7 +233,7 @@ export class Search {
       resourceId: old.id,
       lastDesired: { labels: old.labels },
     };
-    const unlabel = this.#ours([old]).length > 0 ? unlabelCommand(marked) : null;
+    const unlabel = standingOf(old.labels, this.#owner) === 'ours' ? unlabelCommand(marked) : null;
     const steps = [
       ...(unlabel === null ? [] : [advice`take this stack's labels off it: \`${unlabel}\``]),
       ...(claims.length === 0
@@ -252,8 +270,12 @@ export class Search {
       throw failure('CONFLICT', detail, this.#wayFromFormerOwner(live, hint));
     }
     const [twin, ...more] = this.#ours(found).filter((item) => item.id !== id);
-    if (twin !== undefined)
-      throw this.#ambiguous([live, twin, ...more], given === null ? undefined : this.#wayToSwitch(twin, given));
+    if (twin !== undefined) {
+      const all = [live, twin, ...more];
+      if (given !== null) throw this.#ambiguous(all, this.#wayToSwitch(twin, given));
+      const mayBeRestored = holdsDatabases(this.#definition) && more.length === 0;
+      throw this.#ambiguous(all, mayBeRestored ? this.#wayPastTwin(live, twin) : undefined);
+    }
     // A loop's elements have shifted only if the step asks for a new name. A rename by hand is drift.
     const isNewName = this.#hasOtherName(live) && isJsonObject(recorded) && this.#name !== recorded['name'];
     if (given === null && this.#isPositional && isNewName) throw this.#shifted(live);
@@ -269,11 +291,25 @@ export class Search {
   }
 
   #byLabels(list: readonly Live[]): Live | null {
+    this.#checkReleased(list);
     const live = this.#atMostOne(this.#ours(list));
     if (live === null || !this.#hasOtherName(live)) return live;
     if (this.#isPositional) throw this.#shifted(live);
     const detail = `The ${live.kind} ${live.id} has the labels of ${this.#owner.logicalId}, but the name ${live.name}, and the log does not know it.`;
-    throw failure('CONFLICT', detail, `To go on with it, set resource_id: ${live.id} beside input.`);
+    const pin = `set resource_id: ${live.id} beside input.`;
+    const hint = holdsDatabases(this.#definition)
+      ? advice`If it is a restored cluster, write ${nameEdit(live)}. ${SEE_RESTORE} Otherwise, ${pin}`
+      : `To go on with it, ${pin}`;
+    throw failure('CONFLICT', detail, hint);
+  }
+
+  /** Throws if the step names a restored cluster, while a forgotten one still has its labels. */
+  #checkReleased(list: readonly Live[]): void {
+    if (!holdsDatabases(this.#definition) || this.#isPositional) return;
+    const restored = list.find((one) => one.name === this.#name && mayManage(one, this.#wanted.declaration));
+    const [old, ...more] = this.#ours(list).filter((one) => one !== restored);
+    if (restored === undefined || old === undefined || more.length > 0) return;
+    throw this.#ambiguous([old, restored], this.#wayToRestored(old, restored));
   }
 
   /** Names are unique in a folder, so a match is either our resource or blocks its creation. */
@@ -349,6 +385,16 @@ export class Search {
     const detail = `This loop element has no key, so its position identifies it. That position owns the ${this.#definition.noun} ${live.name} (${live.id}), not ${this.#name}.`;
     return failure('CONFLICT', detail, keyHint(live));
   }
+}
+
+/** Whether the kind is a cluster of databases. Its backup can only be restored to a new one, under another name. */
+function holdsDatabases(definition: KindDefinition): boolean {
+  const isInside = (child: ChildKind) => parentsOf(child).some(({ kind }) => kind === definition);
+  return CHILD_KINDS.some((child) => child.data === 'protected' && isInside(child));
+}
+
+function nameEdit({ name }: Live): Hint {
+  return stepEdit(inputEdit('name', name));
 }
 
 function keyHint({ name }: Live): string {

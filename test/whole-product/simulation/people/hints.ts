@@ -63,7 +63,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   ],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
   [/The \w+ (\w+) is in .* moves nothing between zones/, deleteById],
-  [/Choose another name|Give it a name of its own|A new one needs another name/, giveOwnName],
+  [/Choose another name|did not mean that cluster|Give it a name of its own|A new one needs another name/, giveOwnName],
   [/Give the entry another name/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
   [/Set undelete: true/, setting('input.undelete', true)],
@@ -92,7 +92,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/a longer timeout/, setting('timeout', undefined)],
   [/The machine \w+ \((\w+)\) has the disk/, deleteById],
   [/\((\w+)\) is in the way\..* Delete that /, deleteById],
-  [/or delete the others|Keep one\. Delete the others/, deleteTwins],
+  [/or delete the others|Keep one\. Delete the others|To stay with \w+, remove the infra labels/, deleteTwins],
   [
     /Enable the newest version/,
     ({ world, error }) =>
