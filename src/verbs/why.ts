@@ -19,7 +19,10 @@ interface AccessRequest extends Pick<AccessReport, 'member' | 'target' | 'stack'
 }
 
 /** An access, with the member in the form that its grant or membership has. */
-type Held = Omit<Access, 'through'> & { readonly holder: string };
+type Held = Omit<Access, 'through'> & {
+  readonly holder: string;
+  readonly otherHolders?: readonly string[] | undefined;
+};
 
 /** A member as a step names it, and as the cloud stores it. */
 type Alias = readonly [string, string];
@@ -83,8 +86,9 @@ function heldBy(claim: Owned, request: AccessRequest, groups: ReadonlyMap<string
   // Of a membership's roles, the strongest one includes the others.
   const strongest = grants.find((one) => grants.every((other) => catalogue?.includesGrant(one, other)));
   return (strongest?.isMembership ? [strongest] : grants).map(
-    ({ member, role, resource, condition, isMembership }) => ({
+    ({ member, otherMembers, role, resource, condition, isMembership }) => ({
       holder: member,
+      otherHolders: otherMembers,
       role,
       resource: resource ?? resourceId ?? urn,
       condition,
@@ -120,7 +124,10 @@ function aliasesIn(all: readonly Held[], { catalogues, model, live }: AccessRequ
 
 /** The member's own accesses, then those of its groups, level by level. Groups may contain each other. */
 function reachedFrom(member: string, all: readonly Held[], aliases: readonly Alias[]): readonly Access[] {
-  const byHolder = groupBy(all, ({ holder }) => holder.toLowerCase());
+  const ofHolders = all.flatMap(({ otherHolders = [], ...held }) =>
+    [held.holder, ...otherHolders].map((holder) => ({ ...held, holder })),
+  );
+  const byHolder = groupBy(ofHolders, ({ holder }) => holder.toLowerCase());
   const ways = new Map<string, readonly string[]>([[member.toLowerCase(), []]]);
   const reached: Access[] = [];
   // A Map's iterator also visits the entries that are added during the loop.

@@ -43,6 +43,8 @@ export interface FieldDanger extends DangerWords {
 /** A role that a resource's fields give to a member. The strings are not yet escaped for output. */
 export interface FieldGrant {
   readonly member: string;
+  /** The further members that it may mean, where a list has an id without its type. */
+  readonly otherMembers?: readonly string[];
   readonly role: string;
   /** The resource that the role is granted on. Null if that is the resource whose fields have the grant. */
   readonly resource: string | null;

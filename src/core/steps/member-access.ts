@@ -4,6 +4,8 @@ import type { Unknown } from '../values/value.ts';
 export interface Access {
   /** The member's address or id, spelled alike in all forms. */
   readonly member: string;
+  /** See `FieldGrant.otherMembers`. */
+  readonly otherMembers?: readonly string[];
   /** An `agent` is an account of the cloud itself. Any member that fits no other sort counts as a `person`. */
   readonly sort: 'person' | 'group' | 'account' | 'agent' | 'public';
   readonly role: string;
@@ -23,6 +25,10 @@ const MEMBER_TYPES = {
   agent: 'serviceAccount:',
   public: '',
 };
+
+export function possibleMembers({ member, otherMembers = [] }: Access): readonly string[] {
+  return [member, ...otherMembers];
+}
 
 /** The member as an IAM policy writes it. */
 export function typedMember({ member, sort }: Access): string {

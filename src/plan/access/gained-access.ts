@@ -1,6 +1,6 @@
 // Finds the steps of a plan by which a member gains access, itself or through its groups.
 import { closureOf, groupBy } from '../../core/graph.ts';
-import { type Access, accessBeyond, accessKey, typedMember } from '../../core/steps/member-access.ts';
+import { type Access, accessBeyond, accessKey, possibleMembers, typedMember } from '../../core/steps/member-access.ts';
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { isUnknown, objectOf, once, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
 import { mayBecome } from '../../ownership/identity/grants-with-unknowns.ts';
@@ -51,21 +51,23 @@ export class Gains {
     const declared = runs.filter(({ kind }) => kind === 'ensure').flatMap((run) => this.#declaredBy(run));
     const all = [...declared, ...deferred.flatMap((step) => this.#deferredBy(step)), ...this.#ownedOutsideRun()];
     const ofGroups = all.filter(({ sort }) => sort === 'group');
-    this.#byMember = new Map([...groupBy(all, ({ member }) => member), [ANY_GROUP, ofGroups]]);
+    const ofMembers = all.flatMap((held) => possibleMembers(held).map((member) => ({ ...held, member })));
+    this.#byMember = new Map([...groupBy(ofMembers, ({ member }) => member), [ANY_GROUP, ofGroups]]);
     this.#late = all.filter((held) => held.gain !== undefined && held.mayBeFor !== undefined);
   }
 
   /** The gains of the member of `lost` on the same resource, or in `stack` or its environment. */
   inPlaceOf(lost: Access, stack: string): readonly Gain[] {
     const late = this.#late.filter((held) => held.mayBeFor?.(lost));
-    const isResourceHeld = late.length > 0 || this.#resourcesOf(lost.member).has(lost.resource);
-    const key = JSON.stringify([lost.member, stack, isResourceHeld && lost.resource]);
+    const members = possibleMembers(lost);
+    const isResourceHeld = late.length > 0 || members.some((member) => this.#resourcesOf(member).has(lost.resource));
+    const key = JSON.stringify([members, stack, isResourceHeld && lost.resource]);
     const known = this.#known.get(key);
     if (known !== undefined) return known;
 
     const isNear = (held: Held) => held.resource === lost.resource || this.#areTogether(held.stack, stack);
     const leadsNear = (held: Held) => isNear(held) || held.groups.some((group) => this.#heldBy(group).some(isNear));
-    const near = [...this.#heldBy(lost.member), ...late].filter(leadsNear);
+    const near = [...members.flatMap((member) => this.#heldBy(member)), ...late].filter(leadsNear);
     const gains = [...new Set(near.flatMap(({ gain }) => gain ?? []))];
     this.#known.set(key, gains);
     return gains;

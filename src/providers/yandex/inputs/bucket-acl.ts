@@ -162,13 +162,23 @@ export function granteeOf(entry: Json): string {
   return group === undefined ? `serviceAccount:${id}` : (SUBJECTS[String(group)] ?? String(group));
 }
 
+function otherGrantees({ service_account_id: id }: JsonObject): readonly string[] {
+  return id === undefined ? [] : ['userAccount', 'federatedUser', 'group'].map((type) => `${type}:${id}`);
+}
+
 /** One role for each permission, so that `write` in place of `read` loses nothing. */
 export function rolesInAcl(fields: JsonObject): readonly FieldGrant[] {
   return entriesIn(fields['grants'])
     .filter((entry) => 'access' in entry)
     .flatMap((entry) => {
       const member = granteeOf(entry);
-      const grant = { member, resource: null, condition: null, isPublic: isEverybody(member) };
+      const grant = {
+        member,
+        otherMembers: otherGrantees(entry),
+        resource: null,
+        condition: null,
+        isPublic: isEverybody(member),
+      };
       return permissionsOf(entry).map((role) => ({ ...grant, role, isOutsideIam: true }));
     });
 }
@@ -176,6 +186,7 @@ export function rolesInAcl(fields: JsonObject): readonly FieldGrant[] {
 function accessIn(fields: JsonObject): readonly Access[] {
   return entriesIn(fields['grants']).map((entry) => ({
     member: granteeOf(entry),
+    otherMembers: otherGrantees(entry),
     sort: 'group' in entry ? 'public' : 'account',
     role: textAt(entry, 'access'),
     resource: textAt(fields, 'name'),

@@ -353,6 +353,31 @@ describe('the account', () => {
   });
 });
 
+describe.each(['userAccount', 'federatedUser', 'group'])('the bare id of a %s', (type) => {
+  const ID = 'ajeexample0000000ann';
+  const granted = { grants: [reader(ID)] };
+  const role: Steps = { role: ['iam.grant', { role: 'storage.viewer', subject: `${type}:${ID}`, folder_id: FOLDER }] };
+
+  test('has its bucket in why', async () => {
+    const cloud = await openServices(withBucket(granted));
+    expect((await cloud.json(`why ${type}:${ID}`)).roles).toMatchObject([{ role: 'read', resource: BUCKET }]);
+    expect((await cloud.json(`why ${type}:ajeexample0000000bob`)).roles).toEqual([]);
+  });
+
+  test('keeps its role on the folder while its grant is held', async () => {
+    const cloud = await editedTo(withBucket({}, role), withBucket(granted, {}, { reconcile: 'report' }));
+    await cloud.converge('--prune');
+    expect(writesOf(cloud)).toEqual([]);
+  });
+
+  test('keeps its grant if its new role on the folder fails', async () => {
+    const cloud = await editedTo(withBucket(granted), withBucket({ grants: [] }, role));
+    cloud.fake.addFaults({ match: 'resource-manager folder add-access-binding', action: REFUSED });
+    await cloud.converge();
+    expect(aclOf(cloud)).toEqual([`${ID} READ`]);
+  });
+});
+
 test.each([false, true])('an IAM binding is never passed over in silence (bindingsAsGrants: %s)', async (isShown) => {
   const cloud = await openServices(withBucket(WRITABLE), { services: { bindingsAsGrants: isShown } });
   cloud.fake.change(({ grants }) => {
