@@ -29,6 +29,7 @@ import { checkValues } from '../define-kind.ts';
 import type { Example, KindDefinition } from '../kind-types.ts';
 import { misfitsOf, type StepFinder } from './cross-step-checks.ts';
 import { type Draft, defaultZoneInput, type ResourceDraft } from './drafts.ts';
+import { versionLine } from './nested-results.ts';
 import { readWithUnchecked } from './unchecked.ts';
 
 /** A problem counts only if both examples have it, so that none depends on a detail of one example. */
@@ -55,7 +56,8 @@ export function checkResultForms(
   return ensures
     .filter(({ step }) => !isKnown(step.input))
     .flatMap((draft) => {
-      const report = (found: InputProblem) => stepDiagnostic(draft.step, withSource(found, draft, lookups[0]));
+      const report = (found: InputProblem) =>
+        stepDiagnostic(draft.step, withSource(withVersionHint(found, draft, drafts), draft, lookups[0]));
       const errors = [
         ...lookups.slice(0, 1).flatMap((lookup) => missingElements(draft, lookup)),
         ...certainIn(draft, false),
@@ -135,6 +137,16 @@ function problemsOf(draft: ResourceDraft, input: ValueObject, find: StepFinder):
   const isNew = (found: InputProblem) =>
     !misfitsOf(draft, draft.values, find).some(({ detail }) => detail === found.detail);
   return [...checkValues(definition, values), ...misfitsOf(draft, values, find).filter(isNew)];
+}
+
+/** A version's `id` also names its secret, so it fits no input. Terraform's `id` is our `version_id`. */
+function withVersionHint(found: InputProblem, { step }: Draft, drafts: ReadonlyMap<string, Draft>): InputProblem {
+  if (found.path.at(-1) !== 'version_id') return found;
+  const hasVersion = ({ address, path }: Reference) =>
+    path === 'resource.id' && drafts.get(address)?.action.definition?.results.outputs?.includes('version_id');
+  const written = unknownsIn(step.input).filter(({ path }) => path.endsWith('version_id'));
+  const source = written.flatMap(({ unknown }) => unknown.refs).find(hasVersion);
+  return source === undefined ? found : { ...found, hint: versionLine(source.address) };
 }
 
 /** The message may quote an example, so it says where that comes from. */

@@ -78,10 +78,9 @@ function entriesOf({ definition, values }: ResourceDraft): readonly string[] {
 /** A rotation would not reach the deployment, which would keep the old password, or a key that is deleted. */
 function unpinned({ step: { address } }: ResourceDraft): InputProblem {
   const detail = `${address} writes this entry, so the variable needs that step's version: else no rotation deploys the new value.`;
-  return problem(
-    ['lockbox_variables'],
-    detail,
-    'MISSING_KEY',
-    `version_id: "{{ steps.${address}.resource.version_id }}"`,
-  );
+  return problem(['lockbox_variables'], detail, 'MISSING_KEY', versionLine(address));
+}
+
+export function versionLine(address: string): string {
+  return `version_id: "{{ steps.${address}.resource.version_id }}"`;
 }

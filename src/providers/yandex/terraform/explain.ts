@@ -17,7 +17,7 @@ import { ACTIONS, actionName, kindOf } from '../actions.ts';
 import { inputsOf, withArticle } from '../define-kind.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import PROVIDER from './arguments.json' with { type: 'json' };
-import { BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
+import { BUCKET_BINDING_TYPE, BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
 import { DISK_TYPE, RULE_TYPE } from './rows.ts';
 import { SECRET_TYPES } from './service-types.ts';
 import { kindOfType, storedIn } from './state.ts';
@@ -66,6 +66,19 @@ const UNREAD: Readonly<Record<string, Readonly<Record<string, readonly string[]>
   authorized_key: { 'output_to_lockbox.secret_id': ['lockbox_id'] },
 };
 
+const CLOUD_REGISTRY =
+  'Container Registry has closed. Write a step yandex.cloudregistry.registry.ensure, of Cloud Registry. To let an account pull, give it the role cloud-registry.artifacts.puller in a step yandex.iam.grant.ensure with registry_id.';
+
+/** The advice for types without a counterpart. */
+const INSTEAD: ReadonlyMap<string, string> = new Map([
+  ['yandex_container_registry', CLOUD_REGISTRY],
+  ['yandex_container_registry_iam_binding', CLOUD_REGISTRY],
+  [
+    BUCKET_BINDING_TYPE,
+    "yc can't bind a role on a bucket. In the bucket's own step, write grants: [{ service_account_id: <id>, access: read }], or access: write. For any other role, keep the binding in Terraform, and write no grants.",
+  ],
+]);
+
 function formOf(action: string, key: string): string | undefined {
   const field = ACTIONS.get(action)?.definition?.fields.find(({ input }) => input.key === key);
   if (field?.needs !== undefined) return `the name of the step of ${withArticle(field.needs.kind)}`;
@@ -82,6 +95,7 @@ export const yandexDictionary: Dictionary = {
     if (type === BUCKET_GRANT_TYPE) return ofBucketGrant();
     return type === RULE_TYPE ? ofRule() : ofType(type);
   },
+  insteadOf: (type) => INSTEAD.get(type),
   typesWith: (argument, action) =>
     [...ARGUMENTS]
       .filter(([type, row]) => row.split(/\W+/).includes(argument) && mayBecome(type, action))
@@ -117,6 +131,7 @@ function ofType(type: string): Counterpart | null {
   const notes = [
     ...(argumentAt(all, ['boot_disk']) ? [`The boot disk is a step of its own: see ${DISK_TYPE}.`] : []),
     ...(SECRET_TYPES.has(type) ? ['An import leaves it out, because a step would make a new secret.'] : []),
+    ...(SECRET_TYPES.has(type) ? ["Terraform's id is the step's result resource.version_id."] : []),
     ...(type.endsWith('_iam_binding') ? ['Write one step for each member. The other members of the role stay.'] : []),
   ];
   return { actions: [actionName(definition, 'ensure')], input: {}, arguments: all, notes, keysOf };

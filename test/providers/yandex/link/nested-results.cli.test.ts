@@ -24,6 +24,12 @@ test.each([
   ['needs the id of a secret, but account', 3, reading({ id: result('account') })],
   ['needs the id of a log group, but secret', 3, { log_options: { log_group_id: result('secret') } }],
   ['key adds its version to secret, not to spare', 3, reading({ id: result('spare') })],
+  [`hint: version_id: "${result('key', 'version_id')}"`, 3, reading({ version_id: result('key') })],
+  [
+    `hint: version_id: "${result('password', 'version_id')}"`,
+    3,
+    reading({ version_id: result('password'), key: 'password' }),
+  ],
   ['No step writes the entry "secret_key" into secret', 0, reading({ key: 'secret_key' })],
 ])('the plan says "%s"', async (says, code, input) => {
   expect(await planOf(input)).toEqual({ code, said: expect.stringContaining(says) });

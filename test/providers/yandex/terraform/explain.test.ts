@@ -41,8 +41,18 @@ test.each([
   ['yandex_compute_instance', 'The boot disk is a step of its own'],
   ['yandex_function_iam_binding', 'one step for each member'],
   ['yandex_lockbox_secret_version', 'An import leaves it out'],
+  ['yandex_lockbox_secret_version', 'resource.version_id'],
 ])('%s has the note "%s"', (type, note) => {
   expect(wordsOf(type).notes.join()).toContain(note);
+});
+
+test.each([
+  ['yandex_container_registry', /yandex\.cloudregistry\.registry\.ensure.*cloud-registry\.artifacts\.puller/],
+  ['yandex_container_registry_iam_binding', /cloud-registry\.artifacts\.puller/],
+  ['yandex_storage_bucket_iam_binding', /bucket's own step, write grants: /],
+])('%s has no action, and leads to %s', (type, words) => {
+  const diagnostics = [expect.objectContaining({ hint: expect.stringMatching(words) })];
+  expect(() => wordsOf(type)).toThrow(expect.objectContaining({ diagnostics }));
 });
 
 test('an argument is looked up only in the types that become the action', () => {
