@@ -90,7 +90,10 @@ export function mayDeclareMember({ catalogue, spec, desired }: LateGrant, { memb
   return (['group', 'member'] as const).every((key) => mayBeWrittenAs(declared?.[key], String(live?.[key])));
 }
 
-/** The claim as a grant of a policy. Null for any other resource, and for a grant that its step's name identifies. */
+/**
+ * An owned resource as a grant in an IAM policy, to compare with a step. Null if it is no grant, or if its URN does not
+ * follow from its resource, role and member: on Yandex Cloud, the URN comes from the step's name.
+ */
 export function grantOfClaim(ownership: Ownership, claim: Owned): Described | null {
   const access = soleAccessOf(ownership, claim);
   if (access?.urn == null || !ownership.hasTrait(claim, 'isGrant')) return null;

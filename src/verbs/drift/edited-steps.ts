@@ -41,18 +41,19 @@ export async function isEdited(
 ): Promise<boolean | 'unknown'> {
   const { spec, step, declaration, catalogue } = item;
   const { model } = ownership;
+  // A delete step counts as edited until the log records its resource as gone.
   if (spec.kind === 'delete') return owned !== null || !model.tombstones.has(declaration.urn ?? '');
   if (spec.kind === 'read' || owned === null) return false;
   if (typeof step.protect === 'boolean' && step.protect !== recordedProtection(model, owned.urn)) return true;
 
   const applied = objectOf(owned.lastDesired);
   const unread = unreadFields(item);
-  // A mark may be a digest of all inputs. It then covers an unread file too, and an adoption leaves it outdated.
-  const marks = unread.length > 0 || owned.origin === 'adopted' ? (catalogue.labels?.marks ?? {}) : {};
+  // An ownership label may be a hash of all inputs. That differs without an edit if a file was not read, or after `adopt`.
+  const ignoredLabels = unread.length > 0 || owned.origin === 'adopted' ? (catalogue.labels?.marks ?? {}) : {};
   const compared = (values: ValueObject) =>
     mapMembers(omit(values, unread), (value, field) => {
-      const isMark = Object.hasOwn(marks, field) ? marks[field] : undefined;
-      return isMark && isMap(value) ? omit(value, Object.keys(value).filter(isMark)) : value;
+      const isIgnored = Object.hasOwn(ignoredLabels, field) ? ignoredLabels[field] : undefined;
+      return isIgnored && isMap(value) ? omit(value, Object.keys(value).filter(isIgnored)) : value;
     });
   const differs = (values: ValueObject) => !hasMembers(compared(values), display(compared(applied)));
 
@@ -60,6 +61,7 @@ export async function isEdited(
     ? declaration.desired
     : catalogue.lateValues.complete(declaration, withAppliedMembers(declaration.desired, applied));
   if (differs(desired)) {
+    // The log has ids where the step may have display names, so those are looked up before it counts as an edit.
     const opened = await openReader(access, stackName(item.stack), declaration, step);
     const resolved = await resolveTarget(opened, { ...declaredTarget(declaration), desired }, sessions);
     if (resolved.kind === 'unreadable') return 'unknown';

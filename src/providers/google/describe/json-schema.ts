@@ -39,7 +39,7 @@ export function googleSchema(services: readonly string[], describe?: Describe): 
   const kinds = [...names].sort().flatMap((name) => GENERIC_KINDS.named(name) ?? []);
   const types = new ApiTypes(describe);
   const generic = kinds.flatMap((kind) => genericActions(kind, types)).filter(({ name }) => !ACTIONS.has(name));
-  const actions = [...[...ACTIONS.values()].map((action) => writtenAction(action, describe)), ...generic];
+  const actions = [...[...ACTIONS.values()].map((action) => handWrittenSchema(action, describe)), ...generic];
   return { actions, otherActions: otherActions(actions), toolKeys: {}, definitions: types.definitions };
 }
 
@@ -85,13 +85,14 @@ function withSentence(schema: JsonSchema, sentence: string | undefined): JsonSch
   return described(omit(schema, ['description']), sentence.startsWith(own) ? sentence : `${own} ${sentence}`);
 }
 
-function writtenAction({ spec, action: { input, expand } }: GoogleAction, describe?: Describe): ActionSchema {
+/** An input that expands into one step per element takes a name, a list of names, or a map of either. */
+function handWrittenSchema({ spec, action: { input, expand } }: GoogleAction, describe?: Describe): ActionSchema {
   const names = [ref('text'), listOf(ref('text'))];
-  const lists = {
+  const oneOrMany = {
     description: expand?.description,
     anyOf: [...names, { type: 'object', additionalProperties: { anyOf: names } }],
   };
-  const expanded = Object.fromEntries((expand?.keys ?? []).map((key) => [key, lists]));
+  const expanded = Object.fromEntries((expand?.keys ?? []).map((key) => [key, oneOrMany]));
   const properties: Record<string, JsonSchema> = { ...propertiesOf(input), ...expanded };
   for (const [name, key] of keysByInput(spec.name)) properties[name] = described(ref('text'), fromKey(key));
   for (const [name, schema] of Object.entries(properties))

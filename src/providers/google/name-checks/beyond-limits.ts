@@ -148,7 +148,7 @@ function misshapen(text: string, { values, pattern, form }: Limits, around: read
 /** One warning for each pair. The provider may state a conflict on only one of its members. */
 function rivalMembers(object: ValueObject, field: Field, path: Keys, around: readonly ValueObject[]): Excess[] {
   const keys = Object.keys(object);
-  const isSet = (key: string) => setsSomething(object[key] ?? null, field.at(key), around);
+  const isSet = (key: string) => countsAsSet(object[key] ?? null, field.at(key), around);
   return keys.flatMap((key, at) => {
     const isToldHere = (other: string) => keys.indexOf(other) < at || !rivalsOf(field, other).includes(key);
     const rival = rivalsOf(field, key).find((other) => isSet(other) && isToldHere(other));
@@ -158,8 +158,11 @@ function rivalMembers(object: ValueObject, field: Field, path: Keys, around: rea
   });
 }
 
-/** An empty object chooses a member of a `oneof`. Elsewhere one without a true value sets nothing, and neither does a default. */
-function setsSomething(value: Value, field: Field, around: readonly ValueObject[]): boolean {
+/**
+ * Whether a field counts as set, where two fields exclude each other. Null, false, '' and zero never count. In a `oneof`
+ * anything else does, even `{}`. Elsewhere the default does not count, nor an object with only false or empty values.
+ */
+function countsAsSet(value: Value, field: Field, around: readonly ValueObject[]): boolean {
   if (!isKnown(value)) return isSure(value);
   if (!value || value === '0') return false;
   if (field.isAlternative) return true;

@@ -110,6 +110,7 @@ export class Variables {
     return replaced;
   }
 
+  /** The text as a key that fits every environment: in the project `acme-prod`, `acme-prod-logs` becomes `logs`. */
   withoutValues(text: string): string {
     return this.#reworded(text, () => '');
   }
@@ -123,6 +124,7 @@ export class Variables {
     return this.withoutValues(id) || this.withWords(id);
   }
 
+  /** Replaces each variable's value, and drops a service account's domain and the separators that are left over. */
   #reworded(text: string, wordOf: (found: Replacement) => string): string {
     const pieces = this.#split(text, () => true);
     if (pieces.every((piece) => typeof piece === 'string' || typeof piece.part === 'string')) return text;

@@ -34,14 +34,17 @@ function storedOf(document: TerraformDocument): readonly Stored[] {
   return instances.filter(hasCounterpart).flatMap((one) => storedIn(one, instances));
 }
 
-/** Reads the basic kinds, and of the others only those that the state has. */
+/**
+ * A translator that takes its values from the live folder, and not from the state. It lists the basic kinds and the
+ * state's other kinds, reads the state's resources in full, and then lists their children, such as grants.
+ */
 export async function liveTranslator(request: LiveImport, yc: Yc): Promise<Translator> {
   const [stored, reads] = [storedOf(request.document), openReads(yc)];
   const { folderId } = yc.settings;
-  const parents = stored.flatMap(({ parent }) =>
+  const parentKindsInFolder = stored.flatMap(({ parent }) =>
     parent?.kind.scope === 'cloud' || parent?.kind === CLOUD_KIND ? [] : (parent?.kind ?? []),
   );
-  const kinds = new Set([...BASIC_KINDS, ...stored.map(({ kind }) => kindOf(kind)), ...parents]);
+  const kinds = new Set([...BASIC_KINDS, ...stored.map(({ kind }) => kindOf(kind)), ...parentKindsInFolder]);
   const listed = await listAll(
     reads,
     [...kinds].filter((kind) => !isChild(kind)),
@@ -55,9 +58,9 @@ export async function liveTranslator(request: LiveImport, yc: Yc): Promise<Trans
   ];
   for (const { kind, parent } of stored) {
     const definition = kindOf(kind);
-    const isAbove =
+    const isThisFolderOrItsCloud =
       parent?.id === folderId || (parent?.kind === CLOUD_KIND && parent.id === (await reads.folder()).cloud_id);
-    const name = isAbove ? 'here' : listed.find(({ id }) => id === parent?.id)?.name;
+    const name = isThisFolderOrItsCloud ? 'here' : listed.find(({ id }) => id === parent?.id)?.name;
     if (parent === undefined || name === undefined || !isChild(definition)) continue;
     const items = await reads.items(definition, parent);
     lives.push(...items.map((item) => asLive(definition, item, { parent, name, folderId })));

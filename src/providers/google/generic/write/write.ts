@@ -93,7 +93,7 @@ class Writer {
   /** The create has restored a resource, or found one that no response attributes to this step. */
   #isUnproven = false;
   /** The list that a group's new members share has stood in for this write's own read. */
-  #sharesList = false;
+  #wasAbsentInSharedList = false;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
     this.#secrets = secrets;
@@ -186,20 +186,25 @@ class Writer {
     return this.#update(read, { repairs: failureOf(observation)?.isRepairable === true });
   }
 
+  /**
+   * Sends the create, after a read if a blind one could duplicate or overwrite a resource. A resource that comes with
+   * its parent is updated instead, and a soft-deleted one is restored.
+   */
   async #create(): Promise<WriteResult> {
     const resource = this.#resource;
     const { freshDependencies, isBuiltInPart = false } = this.#operation;
     const comesWithParent = resource.isSingleton || isBuiltInPart;
     // A create was perhaps planned without a read, and Google seldom refuses a duplicate of a resource that it names.
-    const mayExist = resource.name === '' && freshDependencies;
+    const isNamedByGoogle = resource.name === '';
+    const mayExist = isNamedByGoogle && freshDependencies;
     if (mayExist && resource.rules.create.refusesDuplicate)
-      this.#sharesList = (await this.#operation.wasJustAbsent?.()) === true;
+      this.#wasAbsentInSharedList = (await this.#operation.wasJustAbsent?.()) === true;
     const readsFirst =
       comesWithParent ||
       resource.rules.naming.part !== undefined ||
       resource.rules.naming.createOverwrites === true ||
       canRestore(resource) ||
-      (mayExist && !this.#sharesList);
+      (mayExist && !this.#wasAbsentInSharedList);
     const read = readsFirst ? await this.#reader.read(!canRestore(resource)) : null;
     if (read?.kind === 'found' && !comesWithParent) return alreadyThere(this.#operation, read.seen);
     if (read?.kind === 'found') return cameAsDeclared(read.seen) ?? this.#update(read);
@@ -287,7 +292,7 @@ class Writer {
   async #afterLostCreate(found: Found, lostSince: number | null): Promise<WriteResult> {
     const { createdAt } = found.seen;
     // Somebody may have made it in the seconds since the list, so the clocks get no allowance here.
-    const cameFirst = this.#sharesList && createdAt !== undefined && createdAt < this.#startedAt;
+    const cameFirst = this.#wasAbsentInSharedList && createdAt !== undefined && createdAt < this.#startedAt;
     const { rules, fields } = this.#resource;
     const isRivals = rules.create.refusesDuplicate === true && hasOtherLabels(found.seen.resource, fields);
     if (cameFirst || isRivals || !mayBeOfLostCreate(this.#operation, createdAt, lostSince))

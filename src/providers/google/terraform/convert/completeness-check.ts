@@ -49,7 +49,7 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
   const outcome = JSON.stringify([steps, attributes.omissions.slice(before)]);
   const pairs = pairsIn(steps);
   const shapesSteps = ({ keys, value }: Setting) =>
-    othersThan(value).some((changed) => {
+    probeValuesFor(value).some((changed) => {
       const other = attributes.with(blockWith(attributes.values, keys, changed));
       return JSON.stringify([unlessUntranslatable(() => translate(other)), other.omissions]) !== outcome;
     });
@@ -142,8 +142,11 @@ function isInName({ keys: [key = '', ...inner], value }: Setting, steps: readonl
   return inner.length === 0 && (key === 'project' || steps.some(({ input }) => repeatsName(key, value, input)));
 }
 
-/** A step only shows whether a secret is set, so another value would change nothing. */
-function othersThan(value: Attribute): readonly Attribute[] {
+/**
+ * Values to try in place of a setting's own, to see whether the setting affects the steps. A string is also tried as
+ * null, because a step shows only whether a secret is set.
+ */
+function probeValuesFor(value: Attribute): readonly Attribute[] {
   if (typeof value === 'boolean') return [!value];
   if (typeof value === 'number') return [value + 1];
   return typeof value === 'string' ? [`${value}0`, null] : [null];
