@@ -154,6 +154,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     beforeAdoption: () =>
       hasDisplacedValues(run) ? { values: lastPlaybookValues(run) ?? {}, neverApplied: neverAppliedFields(run) } : null,
     changedUndeclared: () => changesToAccept(run, newestEntry(run)).filter(({ isOfPresence }) => !isOfPresence),
+    emptiedByRun: run.settlement === null ? [] : (catalogue.traitsOf(spec.resourceType).emptiedOnTheWay ?? []),
     isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
     otherStacks: reachedStacks(run),
     group: groupOf(run),

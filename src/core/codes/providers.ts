@@ -144,7 +144,7 @@ export const PROVIDERS = {
   ),
   INTERRUPTS: warn(
     'The update interrupts work',
-    'To make this change, the cloud restarts the resource, such as a database or a cache, or replaces the machines of a group or node pool.',
+    'To make this change, the cloud restarts the resource, such as a database or a cache, replaces the machines of a group or node pool, or removes a public address.',
   ),
   IRREVERSIBLE: warn(
     "The update can't be undone",

@@ -507,6 +507,8 @@ export interface ResourceTraits {
   readonly howToKeepAttached?: string;
   /** Fields of which an update makes only some edits. For any other, a hint offers `replace_on`. */
   readonly partlyFixedFields?: readonly string[];
+  /** The fields that an update may empty with one request, and fill with a later one. A run can resume in between. */
+  readonly emptiedOnTheWay?: readonly string[];
   /** By field, the words that a read gives for the values which no step can declare, such as the ACL `custom`. */
   readonly summaries?: Readonly<Record<string, readonly string[]>>;
   /** The top-level fields whose former values stay in use until a roll-out has ended, such as a group's template. */

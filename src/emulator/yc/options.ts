@@ -74,6 +74,10 @@ export interface FakeYcKnobs {
   readonly services?: ServiceKnobs;
   /** `update-network-interface` adds its security groups to the present ones. */
   readonly addsSecurityGroups?: boolean;
+  /** `add-one-to-one-nat` and `remove-one-to-one-nat` are refused for a stopped machine. */
+  readonly natNeedsRunning?: boolean;
+  /** The address of a stopped machine does not show as `used`. */
+  readonly stoppedAddressIsUnused?: boolean;
   /** `update --metadata-options` resets the options that it does not name. */
   readonly resetsMetadataOptions?: boolean;
   /** `$NAME` is replaced in a Compose file, as it is in user data. */

@@ -30,6 +30,8 @@ export interface OutsideContext {
    * replacement, and not a deletion outside infra.
    */
   readonly followsReplacement: boolean;
+  /** The fields that an interrupted update of the step may have emptied. */
+  readonly emptiedByRun?: readonly string[];
   /** See `ResourceTraits`. */
   readonly isSettingOfParent?: boolean;
 }
@@ -109,6 +111,7 @@ function changesByOthers(drifted: readonly LeafDiff[], context: OutsideContext):
   return [
     ...drifted
       .filter(isCertain)
+      .filter(({ path, actual }) => actual || !context.emptiedByRun?.includes(path))
       .map(located)
       .filter((one) => !isEffect(one)),
     ...undeclared,

@@ -1,3 +1,4 @@
+import { differencesOf } from '../../core/changes/differences.ts';
 import { CHANGES } from '../../core/documents/enums.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { CHANGE_TRAITS, type DigestEntry, type DigestInput } from '../../core/documents/plan.ts';
@@ -148,8 +149,9 @@ function isExplained(
   const late = lateValues(plan, address);
   const filled = { ...objectOf(fillIn(then, late)), ...(then['urn'] === null ? { urn: now['urn'] ?? null } : {}) };
   if (jsonEquals(filled, now)) return true;
-  if (begun.has(address) && (isHalfDone(filled, now) || isRepairOf(filled, now, plan.steps.get(address)))) return true;
-  if (affected.has(address) && isRestOfKeyRotation(then, now, plan.steps.get(address))) return true;
+  const run = plan.steps.get(address);
+  if (begun.has(address) && (isHalfDone(filled, now, run) || isRepairOf(filled, now, run))) return true;
+  if (affected.has(address) && isRestOfKeyRotation(then, now, run)) return true;
   return affected.has(address) && jsonEquals(filled, fillIn(asReviewed(plan, address, then, options), late));
 }
 
@@ -205,13 +207,16 @@ const GRADUAL: ReadonlySet<unknown> = new Set(CHANGES.filter((change) => CHANGE_
 /**
  * Whether today's digest entry (`now`) is the reviewed update, move or undelete (`then`), partly carried out. Every
  * remaining request must have been reviewed, and each live field must have its reviewed value, its desired value, or a
- * mix of the two. The rest of the entries must be equal. False for a create or a delete.
+ * mix of the two, or be `emptiedOnTheWay`. The rest of the entries must be equal. False for a create or a delete.
  */
-function isHalfDone(then: JsonObject, now: JsonObject): boolean {
+function isHalfDone(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
   if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
+  const { emptiedOnTheWay = [] } = run?.item.catalogue.traitsOf(run.item.spec.resourceType) ?? {};
   const isExpected = ([field, value]: [string, Json]) =>
+    (emptiedOnTheWay.includes(field) && !value) ||
     isBetween(value, objectOf(then['actual'])[field], objectOf(then['desired'])[field]);
   const isReviewed = ([path, sides]: [string, Json]) => jsonEquals(objectOf(then['reverts'])[path], sides);
+  const wasReviewed = (request: Value) => listAt(then, 'requests').some((known) => jsonEquals(known, request));
   const progress = [
     'change',
     'record',
@@ -225,9 +230,15 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
     Object.entries(now['actual']).every(isExpected) &&
     Object.entries(objectOf(now['reverts'])).every(isReviewed) &&
     listAt(now, 'follows').every((path) => listAt(then, 'follows').includes(path)) &&
-    listAt(now, 'requests').every((request) => listAt(then, 'requests').some((known) => jsonEquals(known, request))) &&
+    (listAt(now, 'requests').every(wasReviewed) || lacksOnlyDigestLabel(run)) &&
     jsonEquals(omit(then, progress), omit(now, progress))
   );
+}
+
+/** The last request of an update writes that label. By itself, it also repeats the labels that are live already. */
+function lacksOnlyDigestLabel(run: StepRun | undefined): boolean {
+  const paths = run === undefined ? [] : differencesOf({ diff: run.diff }).map(({ path }) => path);
+  return jsonEquals(paths, [`labels.${run?.item.spec.words?.digestLabel}`]);
 }
 
 /**

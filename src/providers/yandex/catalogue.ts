@@ -316,7 +316,9 @@ function removalOf(resourceType: string, urn: string, desired: Json) {
 function containersOf(resourceType: string, _urn: string, desired: Json): readonly string[] {
   const definition = findKind(resourceType);
   if (definition === null || !isJsonObject(desired)) return [];
-  const ids = definition.dependencies.map(({ field }) => textAt(desired, field));
+  // The engine lays an update's values over the logged ones, in which `nat: false` ends the use of an address.
+  const named = desired['nat'] === false ? omit(desired, ['address_id']) : desired;
+  const ids = definition.dependencies.map(({ field }) => textAt(named, field));
   const lists = definition.fields.filter(({ isListOf }) => isListOf !== undefined);
   const listed = lists.flatMap(({ input }) => listAt(desired, input.key).filter((id) => typeof id === 'string'));
   return [...ids, ...listed, ...peerIds(definition, desired)].filter((found) => found !== '');
@@ -381,6 +383,7 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
     rules: null,
     status: observation.state ?? '',
     restarts: observation.restart !== undefined,
+    hasNat: observation.change.before['nat'] === true,
   };
   const sent = definition.acl?.withPlanned(desired, observation.change.diff) ?? desired;
   const logical = updateWords(declaration, sent, { ...base, labels: {} });

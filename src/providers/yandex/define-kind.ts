@@ -43,7 +43,7 @@ export const NO_RULES: RuleGroups = {
 };
 
 /** The cloud can make these changes in place, so they never call for a replacement. */
-const BY_HAND: readonly Field['change'][] = ['stop', 'restart', 'interface', 'public address', 'by hand'];
+const BY_HAND: readonly Field['change'][] = ['stop', 'restart', 'interface', 'by hand'];
 
 function nameField({ naming = {} }: KindTraits): Field {
   return {
@@ -339,6 +339,11 @@ export function writtenDependencies({ child, dependencies }: KindDefinition): Ki
 /** The accounts in a list are its grantees. No list shows those, so a delete does not search for them. */
 export function canUse(user: KindDefinition, used: KindDefinition): boolean {
   return (peerKind(user) === used && !used.isAccount) || user.dependencies.some(({ kind }) => kind === used);
+}
+
+/** A listener can have a reserved address, although no input names a step for it. */
+export function hasListeners({ fields }: KindDefinition): boolean {
+  return fields.some(({ input }) => input.key === 'listeners');
 }
 
 export function peerKind(definition: KindDefinition): KindDefinition | null {

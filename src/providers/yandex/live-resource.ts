@@ -28,6 +28,16 @@ interface FunctionVersion {
   readonly isUnchecked?: boolean;
 }
 
+/** The public address of a machine's first interface. */
+interface Nat {
+  /** Empty while a machine with a dynamic address is stopped. */
+  readonly ip: string;
+  /** The names of the DNS records that go with it. */
+  readonly dnsNames: readonly string[];
+  /** Its address resource. It is looked up only if the step gives it up, and may not be found. */
+  readonly address?: Live | undefined;
+}
+
 /** A live resource. All other output of `yc` is discarded. */
 export interface Live {
   readonly kind: string;
@@ -49,6 +59,9 @@ export interface Live {
   readonly zoneId: string | null;
   readonly labels: Labels;
   readonly publicAddresses: readonly string[];
+  readonly nat?: Nat | undefined;
+  /** For an address: the cloud says that a resource has it. */
+  readonly isUsed?: boolean;
   /** The live values of the kind's fields. */
   readonly fields: JsonObject;
   /** The values that are running. A member with a field's key is that field's twin, and may lag behind it. */

@@ -17,8 +17,6 @@ import { checkGuard } from './checks/guard.ts';
 import { assessChild } from './children/assess-write.ts';
 import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
-import { addressIdOf } from './deletion/delete-obstacles.ts';
-import { isId } from './inputs/formats.ts';
 import type { AclRules } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
 import { fillErrors, withFileVersions } from './machine/machine-files.ts';
@@ -29,8 +27,9 @@ import { leavesOf } from './read/changed-values.ts';
 import { compare, undeclaredOf } from './read/compare.ts';
 import { NameTaken, Search } from './read/find-resource.ts';
 import { withLoggedVariables, withVersion } from './read/hidden-variables.ts';
+import { withAddress } from './read/machine-address.ts';
 import { readinessOf } from './read/readiness.ts';
-import { getUsed, isMissing, readsOfStep } from './read/related-folders.ts';
+import { isMissing, readsOfStep } from './read/related-folders.ts';
 import { withStaleVersions } from './read/secret-versions.ts';
 import { resourceOf } from './step-results.ts';
 import { usageOf } from './uses/use-graph-facts.ts';
@@ -133,7 +132,7 @@ async function findLive(target: Target, reads: Reads): Promise<Live | null> {
   if (found === null) return null;
   if (found.status === 'DELETING' && target.purpose !== 'delete' && !found.isDeleted)
     throw failure('CONFLICT', `The ${definition.noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
-  const whole = await withAddressId(await reads.whole(definition, found), target.desired, reads);
+  const whole = await withAddress(await reads.whole(definition, found), target, reads);
   return definition.requests.hasMetadata
     ? await withMetadata(whole, target, reads.yc)
     : withLoggedVariables(whole, target);
@@ -196,19 +195,6 @@ async function assess(
   if (live === null) throw failure('STALE', `The ${definition.noun} ${write.live.id} is gone.`, 'Plan again.');
   if (write.kind === 'update') return await assessUpdate(live, write.live.change, target, reads);
   return await assessDelete(live, target, reads);
-}
-
-/** A machine shows only its IP address. This adds the id of the address resource, where the step declares one. */
-async function withAddressId(live: Live, desired: ValueObject, reads: Reads): Promise<Live> {
-  const needed = kindOf(live.kind).dependencies.find(({ kind, field }) => kind.links.isUsedByIp && field in desired);
-  if (needed === undefined) return live;
-  const { found } = await reads.list(needed.kind);
-  const declared = textAt(desired, needed.field);
-  // The list may be cut off, or the address may lie in another folder.
-  const isUnlisted = isId(declared) && !found.some(({ id }) => id === declared);
-  const unlisted = isUnlisted ? await getUsed(needed.kind, declared, reads) : null;
-  const addresses = unlisted === null ? found : [...found, unlisted];
-  return { ...live, fields: { ...live.fields, [needed.field]: addressIdOf(live, addresses) } };
 }
 
 async function read(declaration: Declaration, desired: ValueObject, reads: Reads): Promise<Json> {

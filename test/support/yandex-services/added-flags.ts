@@ -26,6 +26,7 @@ const REASONS: Readonly<Record<string, string>> = {
   '--sls-storage-size --sls-throttling-rcu --sls-enable-throttling-rcu --sls-provisioned-rcu':
     'is a declared limit, or keeps the live one',
   '--serverless': 'is the only mode that the kind has',
+  '--network-interface-index --nat-address': 'is the declared address, on the one interface that a step declares',
   '--disk-id': 'is a declared disk',
   '--user --database': 'BUILT_IN_PARTS says it',
   '--delete-after': 'CONTENTS_GO says it',

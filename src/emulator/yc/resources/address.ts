@@ -1,8 +1,10 @@
+import { objectsAt } from '../../json.ts';
 import { ClientFailure, invalid, precondition } from '../cli/failures.ts';
 import { lacking, parseProperties } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
 import { ipv4, parseCidr, parseIpv4 } from '../world/cidr.ts';
 import { checkZone, newZonalId } from '../world/ids.ts';
+import { storedOf } from '../world/services.ts';
 import type { Address, Subnet } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import type { Call } from './command.ts';
@@ -24,7 +26,7 @@ export const addressCommands = commandsOf({
       ? { external_ipv4_address: { address: address.address, zone_id: address.zoneId, requirements: {} } }
       : { internal_ipv4_address: message({ address: address.address, subnet_id: address.subnetId }) }),
     reserved: address.reserved,
-    used: isUsed(world, address),
+    used: isUsed(world, address) && !(world.knobs.stoppedAddressIsUnused && isOfStopped(world, address)),
     type: address.subnetId === '' ? 'EXTERNAL' : 'INTERNAL',
     ip_version: 'IPV4',
     deletion_protection: address.deletionProtection,
@@ -93,7 +95,18 @@ export function inSubnet(world: World, subnet: Subnet, asked: string | undefined
   throw precondition('Subnet has no free addresses');
 }
 
+function isOfStopped(world: World, { address }: Address): boolean {
+  const stopped = world.all('instance').filter(({ status }) => status === 'STOPPED');
+  return stopped.some(({ networkInterfaces }) => networkInterfaces.some((nic) => nic.natAddress === address));
+}
+
+function isListenedOn({ state }: World, address: string): boolean {
+  const balancers = storedOf(state, 'load-balancer network-load-balancer');
+  return balancers.some(({ row }) => objectsAt(row, 'listeners').some((one) => one['address'] === address));
+}
+
 export function isUsed(world: World, { address, subnetId }: Address): boolean {
-  if (subnetId === '') return world.interfaces().some((nic) => nic.natAddress === address);
+  if (subnetId === '')
+    return world.interfaces().some((nic) => nic.natAddress === address) || isListenedOn(world, address);
   return world.interfaces().some((nic) => nic.subnetId === subnetId && nic.address === address);
 }

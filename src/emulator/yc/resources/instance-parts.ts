@@ -95,13 +95,22 @@ function publicAddress({ world }: Call, base: ZonalBase, properties: Flags): str
   const asked = properties.text('nat-address');
   if (version === undefined && asked === undefined) return '';
   if (version !== 'ipv4') throw new ClientFailure(`unknown nat-ip-version "${version ?? ''}"`);
-  if (asked === undefined) return dynamicAddress(world, base);
-  const { zoneId } = base;
+  return asked === undefined ? dynamicAddress(world, base) : reservedAddress(world, base, asked);
+}
+
+export function reservedAddress(world: World, { zoneId }: ZonalBase, asked: string): string {
   const address = world.all('address').find((each) => each.subnetId === '' && each.address === asked);
   if (address === undefined) throw notFound(`Address ${asked} not found`);
   if (address.zoneId !== zoneId) throw invalidField('nat_address', `Address ${asked} is in zone ${address.zoneId}`);
   if (isUsed(world, address)) throw precondition('Address in use');
   return asked;
+}
+
+/** Returns whether the interface had a dynamic address. */
+export function releaseDynamic(world: World, { natAddress }: NetworkInterface): boolean {
+  const dynamic = world.all('address').find(({ reserved, address }) => !reserved && address === natAddress);
+  if (dynamic !== undefined) world.remove('address', dynamic.id);
+  return dynamic !== undefined;
 }
 
 /** A dynamic address is listed like a reserved one, and released when its machine stops. */

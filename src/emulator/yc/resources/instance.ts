@@ -16,6 +16,8 @@ import {
   groups,
   metadataOf,
   networkInterface,
+  releaseDynamic,
+  reservedAddress,
   usedDisk,
 } from './instance-parts.ts';
 import { byId, targetOf } from './lookup.ts';
@@ -32,6 +34,7 @@ const LACKED: FlagTypes = {
 };
 const SIZES: FlagTypes = { platform: 'string', cores: 'int', memory: 'string', 'core-fraction': 'int', gpus: 'int' };
 const METADATA: FlagTypes = { metadata: 'map', 'metadata-from-file': 'map', 'metadata-options': 'string' };
+const OF_NAT: FlagTypes = { 'network-interface-index': 'string', ...lacking('internal-address') };
 const METADATA_OPTIONS = ['gce', 'aws-v1', 'aws-v2'].flatMap((api) => [`${api}-http-endpoint`, `${api}-http-token`]);
 
 export const instanceCommands = commandsOf({
@@ -69,6 +72,11 @@ export const instanceCommands = commandsOf({
       required: ['network-interface-index'],
       apply: updateInterface,
     },
+    'add-one-to-one-nat': {
+      flags: { ...OF_NAT, 'nat-address': 'string', ...lacking('nat-ip-version') },
+      apply: addNat,
+    },
+    'remove-one-to-one-nat': { flags: OF_NAT, apply: removeNat },
   },
   getFlags: { full: 'bool' },
   createFlags: {
@@ -130,9 +138,7 @@ export const instanceCommands = commandsOf({
   beforeDelete(world, instance) {
     for (const { diskId, autoDelete } of [instance.bootDisk, ...instance.secondaryDisks])
       if (autoDelete) world.remove('disk', diskId);
-    const held = instance.networkInterfaces.map(({ natAddress }) => natAddress);
-    for (const address of world.all('address'))
-      if (!address.reserved && held.includes(address.address)) world.remove('address', address.id);
+    for (const nic of instance.networkInterfaces) releaseDynamic(world, nic);
   },
 });
 
@@ -204,10 +210,13 @@ function interfaceJson(nic: NetworkInterface, index: number): JsonObject {
     subnet_id: nic.subnetId,
     primary_v4_address: message({
       address: nic.address,
-      one_to_one_nat:
-        nic.natAddress === '' && !nic.awaitsAddress
-          ? undefined
-          : message({ address: nic.natAddress, ip_version: 'IPV4' }),
+      one_to_one_nat: hasNat(nic)
+        ? message({
+            address: nic.natAddress,
+            ip_version: 'IPV4',
+            dns_records: nic.natDnsNames?.map((fqdn) => ({ fqdn })),
+          })
+        : undefined,
     }),
     security_group_ids: nic.securityGroupIds,
   });
@@ -218,11 +227,9 @@ function power(call: Call, from: Instance['status'], to: Instance['status']): In
   if (instance.status !== from) throw precondition(`Instance ${instance.id} is not ${from}`);
   instance.status = to;
   for (const nic of instance.networkInterfaces) {
-    const dynamic = call.world.all('address').find(({ reserved, address }) => !reserved && address === nic.natAddress);
-    if (to === 'STOPPED' && dynamic !== undefined) {
-      call.world.remove('address', dynamic.id);
+    if (to === 'STOPPED' && releaseDynamic(call.world, nic))
       Object.assign(nic, { natAddress: '', awaitsAddress: true });
-    } else if (to === 'RUNNING' && nic.awaitsAddress)
+    else if (to === 'RUNNING' && nic.awaitsAddress)
       Object.assign(nic, { natAddress: dynamicAddress(call.world, instance), awaitsAddress: false });
   }
   return instance;
@@ -270,11 +277,46 @@ function removeItems(call: Call): Instance {
   return instance;
 }
 
+function interfaceOf({ flags }: Call, instance: Instance): NetworkInterface {
+  const nic = instance.networkInterfaces[Number(flags.text('network-interface-index') ?? 0)];
+  if (nic === undefined) throw invalidField('network_interface_index', 'No such network interface');
+  return nic;
+}
+
+function hasNat({ natAddress, awaitsAddress }: NetworkInterface): boolean {
+  return natAddress !== '' || awaitsAddress === true;
+}
+
+function natTarget(call: Call): readonly [Instance, NetworkInterface] {
+  const instance = targetOf(call, 'instance');
+  if (call.world.knobs.natNeedsRunning && instance.status !== 'RUNNING')
+    throw precondition(`Instance ${instance.id} is not RUNNING`);
+  return [instance, interfaceOf(call, instance)];
+}
+
+/** The wording of the refusals here and in `removeNat` is not known. */
+function addNat(call: Call): Instance {
+  const [instance, nic] = natTarget(call);
+  if (hasNat(nic)) throw precondition('The network interface already has one-to-one NAT');
+  const asked = call.flags.text('nat-address');
+  if (asked !== undefined) nic.natAddress = reservedAddress(call.world, instance, asked);
+  else if (instance.status === 'STOPPED') nic.awaitsAddress = true;
+  else nic.natAddress = dynamicAddress(call.world, instance);
+  return instance;
+}
+
+function removeNat(call: Call): Instance {
+  const [instance, nic] = natTarget(call);
+  if (!hasNat(nic)) throw precondition('The network interface has no one-to-one NAT');
+  releaseDynamic(call.world, nic);
+  Object.assign(nic, { natAddress: '', awaitsAddress: false, natDnsNames: [] });
+  return instance;
+}
+
 function updateInterface(call: Call): Instance {
   const { flags, world } = call;
   const instance = targetOf(call, 'instance');
-  const nic = instance.networkInterfaces[Number(flags.text('network-interface-index'))];
-  if (nic === undefined) throw invalidField('network_interface_index', 'No such network interface');
+  const nic = interfaceOf(call, instance);
   const [given, clears] = [flags.list('security-group-id'), flags.bool('clear-security-groups')];
   if (clears === given.length > 0)
     throw new ClientFailure('exactly one of security-group-id and clear-security-groups must be specified');

@@ -93,6 +93,8 @@ export interface NetworkInterface {
   natAddress: string;
   /** Its dynamic address was released when the machine stopped. */
   awaitsAddress?: boolean;
+  /** The names of the DNS records of its public address, which go with that address. */
+  natDnsNames?: readonly string[];
   securityGroupIds: readonly string[];
 }
 

@@ -43,8 +43,8 @@ inputs:
     type: boolean
     default: false
     description: >-
-      With `true`, the machine gets a reserved public address, without which it can't reach the internet. To change
-      this, create the machine again with `--replace`.
+      With `true`, the machine gets a reserved public address, without which it can't reach the internet. After a
+      change to `false`, `--prune` releases that address.
   allow:
     type: array
     default: []

@@ -12,7 +12,9 @@ import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/d
 import { furtherUsers } from '../deletion/users-outside-run.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
+import { lostAddress } from '../machine/public-address.ts';
 import { Search } from '../read/find-resource.ts';
+import { readNewAddress, whyAddressIsHeld } from '../read/machine-address.ts';
 import { readinessOf } from '../read/readiness.ts';
 import { listInStack } from '../read/related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
@@ -36,7 +38,11 @@ export async function assessCreate(
   // For any other create, the search has shown that the name is free.
   const namesakes = old === null ? [] : await search.renameBlockers(old);
   const { blocker, exclusiveUses } = (await readClaims(target, null, reads, old?.id)) ?? {};
-  const found = (await search.createBlocker(old?.id ?? null)) ?? blocker ?? (await misfit(null, target, reads));
+  const found =
+    (await search.createBlocker(old?.id ?? null)) ??
+    blocker ??
+    (await whyAddressIsHeld(target, old?.id, reads)) ??
+    (await misfit(null, target, reads));
   const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
   return {
     obstacles: [...namesakes, ...obstacles],
@@ -49,7 +55,8 @@ export async function assessUpdate(live: Live, change: Change, target: Target, r
   const { blocker, exclusiveUses } = (await readClaims(target, live, reads)) ?? {};
   const namesakes = await new Search(reads, target).renameBlockers(live).catch(diagnosticsOf);
   const found = blocker ?? (await misfit(live, target, reads));
-  const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
+  const ofAddress = await addressFindings(live, change, target, reads);
+  const { obstacles, warnings } = bySeverity([...(found === null ? [] : [found]), ...ofAddress]);
   const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
   const effects = [...effectsOfUpdate(live, change), ...(await triggersLeftBehind(live, change, target, reads))];
   const lostParts = kindOf(live.kind).acl?.droppedRoles(live, change, target) ?? [];
@@ -59,6 +66,13 @@ export async function assessUpdate(live: Live, change: Change, target: Target, r
     exclusiveUses,
     ...(lostParts.length > 0 && { lostParts }),
   };
+}
+
+/** Why a machine can't have its new address, or else what it loses with the old one. */
+async function addressFindings(live: Live, { diff, refusals }: Change, target: Target, reads: Reads) {
+  const next = 'address_id' in diff ? await readNewAddress(live, target, reads) : null;
+  if (next !== null && 'why' in next) return [next.why];
+  return refusals.length > 0 ? [] : lostAddress(live, target.desired, Object.keys(diff));
 }
 
 export async function assessDelete(live: Live, target: Target, reads: Reads): Promise<Assessment> {

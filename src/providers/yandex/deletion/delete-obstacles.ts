@@ -5,11 +5,11 @@ import type { ProviderFact } from '../../../core/log/facts.ts';
 import { listAt, mapAt } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reader-support.ts';
 import type { Target } from '../../read-records.ts';
-import { CHILD_KINDS, kindOf, LISTED_KINDS } from '../actions.ts';
+import { CHILD_KINDS, findKind, kindOf, LISTED_KINDS } from '../actions.ts';
 import type { ChildKind } from '../children/child.ts';
 import { childId, parentsOf } from '../children/identity.ts';
 import { childrenOfDeleted } from '../children/observe.ts';
-import { canUse, peerKind } from '../define-kind.ts';
+import { canUse, hasListeners, peerKind } from '../define-kind.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { AUTO_DELETED, type Live } from '../live-resource.ts';
 import { ownerOf, ownerOfUrn, standingOf, urnOfLive } from '../ownership-labels.ts';
@@ -24,7 +24,7 @@ import { emptyingWarnings } from './empty-before-delete.ts';
 export type Used = Pick<Live, 'kind' | 'id' | 'folderId'>;
 
 /** The id of the first of `addresses` that a machine uses, or the empty string. */
-export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
+export function addressIdOf({ publicAddresses }: Pick<Live, 'publicAddresses'>, addresses: readonly Live[]): string {
   const ids = publicAddresses.flatMap((ip) => addresses.find((item) => item.publicAddresses.includes(ip))?.id ?? []);
   return ids[0] ?? '';
 }
@@ -51,7 +51,7 @@ export async function usersOf(
   const users: Live[] = [];
   const problems: Diagnostic[] = [];
   const lists = searchedKinds(definition, declared)
-    .filter((kind) => canUse(kind, definition))
+    .filter((kind) => canUse(kind, definition) || (live.isUsed && hasListeners(kind)))
     .flatMap((kind) => folders.map(async (reads) => ({ reads, ...(await listOrCause(reads, kind)) })));
   for (const { reads, found, cutOff } of await Promise.all(lists)) {
     if (cutOff !== null) problems.push(usersUnknown(live, reads, cutOff));
@@ -83,10 +83,13 @@ export function usersUnknown(live: Used, { yc }: Reads, why: Diagnostic): Diagno
 }
 
 export function usedBy(user: Listed, live: Used): Diagnostic {
+  const isMachinesAddress = findKind(live.kind)?.links.isUsedByIp && findKind(user.kind)?.isMachine;
   const detail = `The ${user.kind} ${user.name} (${user.id})${ifElsewhere(user.folderId, live)} uses it.`;
   return diagnostic('CONFLICT', detail, {
     urn: isDeclarable(user) ? urnOfLive(user) : null,
-    hint: 'Delete that first.',
+    hint: isMachinesAddress
+      ? 'Give that machine nat: false or another address, or delete it first.'
+      : 'Delete that first.',
   });
 }
 

@@ -190,12 +190,13 @@ function linkDependencies(drafting: Drafting, live: Live, given: JsonObject) {
   const listed = kindOf(live.kind)
     .fields.filter(({ input }) => input.key in given)
     .map(({ isListOf }) => isListOf);
+  const ofFirstInterface = { publicAddresses: [live.nat?.ip ?? ''] };
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
   const ids: Record<string, string> = {};
   for (const dependency of kindOf(live.kind).dependencies) {
     const { kind, field, input } = dependency;
-    const id = kind.links.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
+    const id = kind.links.isUsedByIp ? addressIdOf(ofFirstInterface, drafting.addresses) : textAt(live.fields, field);
     if (listed.includes(field) || needsNoInput(dependency, id)) continue;
     const obstacle = whyNotNameable(drafting, dependency, id);
     if (obstacle !== null) return obstacle;

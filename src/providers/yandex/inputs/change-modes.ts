@@ -35,9 +35,8 @@ export const CHANGES = {
       "is a change of the machine's network interface, which infra does not make: change it by hand (yc compute instance update-network-interface), or keep the live value",
   },
   'public address': {
-    rule: 'fixed',
-    refusal:
-      "is a change of the machine's network interface, which infra does not make: change it by hand (yc compute instance add-one-to-one-nat, or remove-one-to-one-nat), or keep the live value",
+    rule: 'mutable',
+    text: 'changed in place, on the first interface; a dynamic address that is removed is gone for good',
   },
   'in files': { rule: 'identity', text: 'a changed variable is a change of each file that uses it' },
   // `yc` never shows the value, so only the label infra-spec can tell that it changed.
@@ -63,6 +62,10 @@ export interface Update {
   readonly status: string;
   /** The plan has shown that the machine is stopped and started again. */
   readonly restarts: boolean;
+  /** The machine's first interface has a public address. `actual` says so only if the step declares `nat`. */
+  readonly hasNat?: boolean;
+  /** The IP of a changed `address_id`. Left out in a plan, which shows a placeholder. */
+  readonly reservedIp?: string | undefined;
   /** The live settings that the step does not declare. A command that would reset one of them sends it again. */
   readonly otherSettings?: JsonObject | undefined;
 }

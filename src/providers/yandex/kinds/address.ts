@@ -7,6 +7,7 @@ import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { vpcName } from '../inputs/names.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
 import type { Live } from '../live-resource.ts';
+import { isDynamic } from '../machine/public-address.ts';
 import { base, bool, ipv4, word } from '../yc/response-schemas.ts';
 
 const row = z.object({
@@ -35,7 +36,7 @@ export const address = defineKind({
   results: { stable: { public_addresses: [] }, examples: ({ ip }) => ({ public_addresses: [ip] }) },
   links: {
     isUsedByIp: true,
-    obstacle: async (_, live) => (live?.watchedSettings?.['dynamic'] ? notReserved(live.id, 'error') : null),
+    obstacle: async (_, live) => (live !== null && isDynamic(live) ? notReserved(live.id, 'error') : null),
   },
   uses: { further: ['subnet', 'dns_zone'] },
   requests: { replacesLabels: true },
@@ -49,6 +50,7 @@ export const address = defineKind({
     return {
       zoneId: zone ?? null,
       publicAddresses: ip === undefined ? [] : [ip],
+      isUsed: found.used,
       isBuiltIn: !found.reserved && found.name === '',
       warnings: found.reserved ? [] : [notReserved(found.id, 'warning')],
       deletionObstacle: obstacle(found),

@@ -37,6 +37,13 @@ import type { CreateExtras, LinkedStep, Words } from '../kind-types.ts';
 import { AUTO_DELETED } from '../live-resource.ts';
 import { COMPOSE_OFFSETS, PASS_SECRET_ID, VARIABLES, variablesField } from '../machine/file-variables.ts';
 import { keptLogins, lastLoginLost } from '../machine/logins.ts';
+import {
+  ADD_ADDRESS,
+  ADDRESS_FIELDS,
+  addressCommands,
+  FIRST_INTERFACE,
+  gainsAddress,
+} from '../machine/public-address.ts';
 import { pairsArgument, properties, repeated } from '../yc/flag-values.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { address } from './address.ts';
@@ -95,12 +102,14 @@ const gainsSshKey: DangerRule = {
 };
 
 const attached = z.object({ disk_id: id, auto_delete: bool, device_name: z._default(word, '') });
+const natRow = z.object({
+  address: z.optional(ipv4),
+  dns_records: listOf(z.object({ fqdn: z._default(z.string(), '') })),
+});
 const nic = z.object({
   subnet_id: id,
   security_group_ids: listOf(id),
-  primary_v4_address: z.optional(
-    z.object({ address: z._default(ipv4, ''), one_to_one_nat: z.optional(z.object({ address: z.optional(ipv4) })) }),
-  ),
+  primary_v4_address: z.optional(z.object({ address: z._default(ipv4, ''), one_to_one_nat: z.optional(natRow) })),
 });
 const row = z.object({
   ...base,
@@ -124,7 +133,7 @@ export const instance = defineKind({
   noun: 'machine',
   dangers: {
     nat: externalAddress,
-    address_id: externalAddress,
+    address_id: gainsAddress,
     security_group_id: restricts(),
     security_group_ids: restricts(),
     service_account_id: runsAs,
@@ -245,7 +254,10 @@ export const instance = defineKind({
   links: {
     check: (machines) => machines.flatMap(ignoredCompose),
     isInOneNetwork: true,
-    claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
+    claims: (desired) => [
+      ...diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
+      ...(desired['address_id'] ? [`the address ${desired['address_id']}`] : []),
+    ],
   },
   uses: {
     noUse: { 'application.cloudbackup.backup_id': 'history' },
@@ -266,6 +278,7 @@ export const instance = defineKind({
   },
   traits: {
     takesOthersAlong: true,
+    emptiedOnTheWay: ADDRESS_FIELDS,
     passesDataOn: ({ actual, resource }, desired) =>
       actual['boot_disk_id'] === desired['boot_disk_id'] &&
       ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),
@@ -292,6 +305,7 @@ export const instance = defineKind({
       status: statusOf(found.status, STATUSES),
       zoneId: found.zone_id,
       publicAddresses: interfaces.flatMap((item) => item.primary_v4_address?.one_to_one_nat?.address ?? []),
+      nat: nat && { ip: nat.address ?? '', dnsNames: nat.dns_records.map(({ fqdn }) => fqdn) },
       warnings: found.status === 'STOPPED' && nat !== undefined && nat.address === undefined ? [ADDRESS_LOST] : [],
       madeFor: groupId ? { kind: 'kubernetes_node_group', id: groupId } : undefined,
       partIds: found.boot_disk === undefined ? takenAlong : [found.boot_disk.disk_id, ...takenAlong],
@@ -337,29 +351,31 @@ function attachesLater(desired: ValueObject): boolean {
   return listAt(desired, 'secondary_disks').length > 3;
 }
 
-/** Stops the machine if it must, changes it and its disks, and starts it again if this plan or an interrupted one stopped it. */
-function updateCommands({
-  id: machineId,
-  changed,
-  actual,
-  update,
-  changes,
-  status,
-  restarts,
-}: Update): readonly Words[] {
+/**
+ * Changes the address while the machine still runs. Then stops it if it must, changes it and its disks, and starts it
+ * again if this plan or an interrupted one stopped it.
+ */
+function updateCommands(step: Update): readonly Words[] {
+  const { id: machineId, changed, actual, update, changes, status, restarts } = step;
   const command = (verb: string, ...flags: Words) => ['compute', 'instance', verb, '--id', machineId, ...flags];
   const live = objectsAt(actual, 'secondary_disks');
   const wanted = 'secondary_disks' in changed ? objectsAt(changed, 'secondary_disks') : live;
   const [items, groups] = [switchItems(changed), groupsIn(changed)];
   const stops = restarts && changes('restart') && status === 'RUNNING';
+  const ofGroups = groups === undefined ? [] : [command('update-network-interface', ...groupFlags(groups))];
+  const ofAddress = addressCommands(step).map(([verb = '', ...flags]) => command(verb, ...flags));
+  // A new address must never meet the old security groups.
+  const addsAddress = ofAddress.some((words) => words.includes(ADD_ADDRESS));
   return [
+    ...(addsAddress ? ofGroups : []),
+    ...ofAddress,
     ...(stops ? [command('stop')] : []),
     ...update,
     ...without(live, wanted).map((one) => command('detach-disk', '--disk-id', String(one['disk_id']))),
     ...without(wanted, live).map((one) =>
       command('attach-disk', '--disk-id', String(one['disk_id']), '--device-name', String(one['device_name'])),
     ),
-    ...(groups === undefined ? [] : [command('update-network-interface', ...groupFlags(groups))]),
+    ...(addsAddress ? [] : ofGroups),
     ...(items.length === 0 ? [] : [command('add-metadata', '--metadata', pairsArgument(items))]),
     ...('docker_compose_sha256' in changed ? [command('update-container', ...COMPOSE_FLAG)] : []),
     ...(stops || (restarts && status !== 'RUNNING') ? [command('start')] : []),
@@ -373,7 +389,7 @@ function groupsIn(values: JsonObject): readonly string[] | undefined {
 
 function groupFlags(groups: readonly string[]): Words {
   const flags = groups.length === 0 ? ['--clear-security-groups'] : repeated('--security-group-id', groups, String);
-  return ['--network-interface-index', '0', ...flags];
+  return [...FIRST_INTERFACE, ...flags];
 }
 
 /** The cloud would refuse this update only after the machine has been stopped. */

@@ -75,6 +75,7 @@ export const subnet = defineKind({
   links: { isInOneNetwork: true },
   update: { commands: detachFirst },
   watching: { summary: '{ipv4_cidr}' },
+  traits: { emptiedOnTheWay: ['route_table_id'] },
   row,
   live: ({ name, description, zone_id, network_id, v4_cidr_blocks, route_table_id, dhcp_options }) => ({
     zoneId: zone_id,

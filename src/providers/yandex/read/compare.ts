@@ -38,6 +38,7 @@ import { type Live, SPEC_LABEL } from '../live-resource.ts';
 import { COMPOSE_OFFSETS, VARIABLES } from '../machine/file-variables.ts';
 import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from '../machine/logins.ts';
 import { withKeyRing } from '../machine/metadata.ts';
+import { editsAddress, impliedByNat, unsentOfAddress } from '../machine/public-address.ts';
 import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
 import { undoOf } from '../watching/undo-drift.ts';
 import { withoutCredentials } from './credentials.ts';
@@ -103,6 +104,7 @@ export function compare(
     furtherResets: () => furtherResets(live, target, outgrown),
     change: {
       ...(acl?.withReplaced(change, live) ?? change),
+      ...(live.nat && { before: { ...impliedByNat(live.nat), ...change.before } }),
       fixed: [...hiddenFields, ...change.fixed],
       refusals: refusal === undefined ? [] : [refusal],
       ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
@@ -150,7 +152,7 @@ const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replacement: { lead: 'Or
 function unsentOfMachine({ recorded, desired }: Compared) {
   const logins = losesKey(objectOf(recorded), desired) ? LOGIN_INPUTS : [];
   const kept = logins.map((key) => [key, { ...USED_AT_CREATION, remedy: 'The old key still works.' }] as const);
-  return { [VARIABLES]: null, [COMPOSE_OFFSETS]: null, ...Object.fromEntries(kept) };
+  return { [VARIABLES]: null, [COMPOSE_OFFSETS]: null, ...unsentOfAddress(desired), ...Object.fromEntries(kept) };
 }
 
 function awaitsReplacement({ kind }: Live, { recorded, desired }: Compared): Diagnostic {
@@ -247,6 +249,7 @@ export function undeclaredOf(
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
+    const implied = objectOf(desired)['address_id'] ? { nat: true } : {};
     const find = undeclaredAmong(
       watchedFields,
       [...choices, ...(ofAcl?.choices ?? [])],
@@ -255,7 +258,7 @@ export function undeclaredOf(
     );
     const undo = undoOf(all, watchedFields);
     return {
-      ...withKeyRing(find({ ...objectOf(desired), ...ofAcl?.declared, metadata: items })),
+      ...withKeyRing(find({ ...objectOf(desired), ...ofAcl?.declared, ...implied, metadata: items })),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
       // An older baseline's `acl` shows whether somebody has emptied `grants`.
       withoutInput: Object.keys({ ...watchedSettings, ...ofAcl?.values }),
@@ -353,8 +356,9 @@ function restartOf({ kind, status }: Live, { declaration, interrupted }: Compare
   return needsStop && declaration.options['allow_restart'] === true && status === 'RUNNING' ? 'needed' : null;
 }
 
-function restartWarning({ publicAddresses }: Live, desired: ValueObject): Diagnostic {
-  const losesAddress = publicAddresses.length > 0 && !('address_id' in desired);
+function restartWarning({ publicAddresses, nat }: Live, desired: ValueObject): Diagnostic {
+  const staying = publicAddresses.filter((ip) => desired['nat'] !== false || ip !== nat?.ip);
+  const losesAddress = staying.length > 0 && !('address_id' in desired);
   return diagnostic(
     'RESTARTS',
     `The update stops the machine and starts it again.${losesAddress ? ' It gets another public address.' : ''}`,
@@ -391,7 +395,8 @@ function hiddenState(live: Live, target: Compared): HiddenState {
   const isAsApplied =
     specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
   const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
-  if (matches(shown) || (isAsApplied && trustsLog)) return 'same';
+  // The label was made with the former input for the address, which no read shows.
+  if (matches(shown) || (isAsApplied && (trustsLog || editsAddress(applied, desired)))) return 'same';
   return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
 }
 

@@ -10,6 +10,7 @@ import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
 import { rememberedMetadata, withDeclaredItems } from '../machine/metadata.ts';
+import { ADD_ADDRESS, REMOVE_ADDRESS } from '../machine/public-address.ts';
 import { mayManage } from '../ownership-labels.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../read/compare.ts';
 import { versionMemory } from '../read/hidden-variables.ts';
@@ -19,6 +20,7 @@ import { resourceOf } from '../step-results.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole, readWritten } from '../yc/reads.ts';
 import { isAboutRule, isSameCommand } from '../yc/rule-commands.ts';
+import { addressIdNow, ipToAdd, sayIfWithoutAddress } from './address-change.ts';
 import type { YcWrite } from './write.ts';
 
 const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
@@ -35,7 +37,8 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   const before = await (definition.requests.isSlow ? write.whenIdle(read) : read());
   if (!mayManage(before, declaration))
     throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
-  const seen = (live: Live) => asPlanRead(write, planned, live);
+  const reservedIp = await ipToAdd(write, before);
+  const seen = (live: Live) => asPlanRead(write, planned, live, reservedIp);
   write.checkPlan(seen(before));
 
   // A machine that somebody has stopped since the plan stays stopped.
@@ -45,24 +48,37 @@ export async function update(write: YcWrite): Promise<WriteResult> {
     const partlyDeclared = definition.fields.filter((field) => field.comparesDeclaredKeys).map(fieldKey);
     const wholeMaps = Object.entries(live.fields).filter(([key]) => partlyDeclared.includes(key));
     const otherSettings = { ...Object.fromEntries(wholeMaps), ...live.watchedSettings, ...live.otherSettings };
-    return updateWords(declaration, desired, { ...live, otherSettings, restarts, actual });
+    return updateWords(declaration, desired, {
+      ...live,
+      otherSettings,
+      restarts,
+      actual,
+      hasNat: live.nat !== undefined,
+      reservedIp,
+    });
   };
   if (commandsFrom(before).length === 0 && !write.isResumed)
     return { kind: 'noop', id, resource: resourceOf(before), readiness: readinessOf(before) };
 
-  const answered = await sendAll(write, before, commandsFrom, async (live, next) => {
+  const checkBetween = async (live: Live, next: Words) => {
     try {
       write.checkPlan(seen(live), {
-        // A subnet loses its route table before it gets another one, and a rule is added before it is described.
+        // A subnet loses its route table before it gets another one, and a machine its address. A rule is added
+        // before it is described.
         hasMoved: ({ field, actual }) =>
-          field in planned.change.diff && (actual === '' || (field === 'rules' && isAboutRule(next))),
+          (field === 'nat' && next.includes(ADD_ADDRESS)) ||
+          (field in planned.change.diff && (actual === '' || (field === 'rules' && isAboutRule(next)))),
       });
     } catch (error) {
       const start = restarts && live.status !== 'RUNNING' ? commandsFrom(live).find(isStart) : undefined;
       if (start !== undefined) await sendOne(write, start, id);
       throw error;
     }
-  });
+  };
+  const addsAddress = commandsFrom(before).some((words) => words.includes(ADD_ADDRESS));
+  const answered = await sendAll(write, before, commandsFrom, checkBetween).catch((error: unknown) =>
+    addsAddress ? sayIfWithoutAddress(write, id, error) : Promise.reject(error),
+  );
   const after = definition.answersWithResource
     ? await write.confirm(
         readWritten(yc, definition, id).then((live) => withItems(write, live)),
@@ -105,15 +121,11 @@ function sentValues({ definition, operation: { desired } }: YcWrite, { change }:
 }
 
 /** Compares a new read with the step, as the plan compared its own. */
-function asPlanRead(write: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
+function asPlanRead(write: YcWrite, planned: PresentObservation, live: Live, reservedIp?: string): PresentObservation {
   const { definition, operation } = write;
   const { declaration } = operation;
   const desired = sentValues(write, planned);
-  // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
-  const addresses = definition.dependencies.filter(
-    ({ kind, field }) => kind.links.isUsedByIp && field in planned.actual,
-  );
-  const unshown = Object.fromEntries(addresses.map(({ field }) => [field, planned.actual[field] ?? null]));
+  const unshown = 'address_id' in planned.actual && { address_id: addressIdNow(write, live, reservedIp) };
   // The values that the plan has shown are not secret. If the plan found the hidden inputs unchanged, they still are.
   const labels = planned.change.normalized['labels'] ?? {};
   const recorded = { ...displayObject(desired), ...omit(planned.actual, definition.hidden), labels };
@@ -188,7 +200,7 @@ async function withItems({ yc, operation: { change, desired, observation } }: Yc
 }
 
 /** The output of these verbs is undocumented, so a read confirms them. */
-const READ_BACK = ['add-metadata', 'update-container', 'update-network-interface'];
+const READ_BACK = ['add-metadata', 'update-container', 'update-network-interface', REMOVE_ADDRESS, ADD_ADDRESS];
 
 async function sendOne(write: YcWrite, words: Words, id: string): Promise<Live> {
   const { answersWithResource, command } = write.definition;

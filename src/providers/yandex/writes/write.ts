@@ -155,10 +155,14 @@ export class YcWrite {
     }
   }
 
-  /** A failure closes the intent. The next run would then not know of a new resource, or of a machine that it must start. */
+  /**
+   * A failure closes the intent. The next run would then not know of a new resource, of a machine that it must start,
+   * or of a field that this run has emptied.
+   */
   #mustStayOpen(): boolean {
     const { change, observation } = this.operation;
-    return this.isResumed || (this.#hasSent && (change === 'create' || observation?.restart !== undefined));
+    const swaps = this.definition.traits.emptiedOnTheWay?.some((field) => observation?.change.diff[field]) === true;
+    return this.isResumed || (this.#hasSent && (change === 'create' || observation?.restart !== undefined || swaps));
   }
 
   #stale(cause: Diagnostic): WriteResult {

@@ -137,7 +137,7 @@ function ownLabels(desired: JsonObject): Labels {
 }
 
 /** The live resource before an update. In `actual`, `labels` has only infra's and the step's. */
-interface UpdateBase extends Pick<Update, 'id' | 'actual' | 'rules' | 'status' | 'restarts' | 'otherSettings'> {
+interface UpdateBase extends Omit<Update, 'desired' | 'changed' | 'changes' | 'update'> {
   /** All live labels, including those of other tools. */
   readonly labels: JsonObject;
 }

@@ -90,6 +90,23 @@ test('Resources attached to a machine cannot be deleted before it', async () => 
   expect((await fake.quick('compute disk get boot')).json).not.toHaveProperty('instance_ids');
 });
 
+test('An interface gives up its public address before it gets another, and a dynamic one is released', async () => {
+  const fake = await gateway();
+  await fake.quick('compute instance create', ...machine(fake));
+  const nat = (verb: string, ...flags: string[]) =>
+    fake.quick(`compute instance ${verb}-one-to-one-nat vm --network-interface-index 0`, ...flags);
+  expect((await nat('add')).stderr).toContain('already has one-to-one NAT');
+  expect(JSON.stringify((await nat('remove')).json)).not.toContain('one_to_one_nat');
+  expect((await nat('remove')).stderr).toContain('has no one-to-one NAT');
+  await nat('add');
+  expect((await fake.quick('vpc address list')).json).toHaveLength(2);
+  await nat('remove');
+  expect((await nat('add', '--nat-address', fake.ip)).json['network_interfaces']).toMatchObject([
+    { primary_v4_address: { one_to_one_nat: { address: fake.ip, ip_version: 'IPV4' } } },
+  ]);
+  expect((await fake.quick('vpc address list')).json).toMatchObject([{ reserved: true, used: true }]);
+});
+
 test('A disk is deleted with its machine on request, or if it was created with it', async () => {
   const fake = await gateway();
   const nic = ['--network-interface', `subnet-id=${fake.subnet},nat-ip-version=ipv4`];

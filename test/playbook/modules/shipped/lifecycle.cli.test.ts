@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { KEY } from '../../../providers/yandex/support/steps.ts';
 import { ACCOUNT, ORG, openCloudInside, stepAt } from '../../../support/cloud/google.ts';
-import { EMPTY, ONE_EACH, openYcCloudInside } from '../../../support/cloud/yandex.ts';
+import { EMPTY, ONE_EACH, openYcCloudInside, outcomes } from '../../../support/cloud/yandex.ts';
 import { change, destroy, live, planDestroy, STRICT, writePlaybook } from './support/shipped.ts';
 
 const SITE = { project: 'acme-shop', region: 'europe-west1' };
@@ -178,6 +178,10 @@ it('yandex-machine', async () => {
   expect(renamed.stdout).toContain('beside `use`');
   expect(renamed.plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
   expect(await edit({}, { logical_id: 'it' }, 'site')).toEqual({});
+  write({ public: false });
+  expect(outcomes(await cloud.converge('--prune'))).toMatchObject({ 'it/machine': 'changed' });
+  expect(cloud.counts).toEqual({ ...ONE_EACH, address: 0 });
+  expect(await edit({})).toEqual({ 'it/address[public]': 'create', 'it/machine': 'update' });
   const allow = [{ from: '192.0.2.0/24', ports: [22, 443] }];
   expect(await edit({ disk_gib: 30, allow, protect_disk: false }, { protect: false })).toEqual({
     'it/disk': 'update',

@@ -22,8 +22,8 @@ const AT_ONCE: Readonly<Record<string, string>> = {
   federation: 'jwks_url audiences disabled',
   gateway: '',
   grant: '',
-  instance:
-    'service_account_id secondary_disks security_group_id security_group_ids os_login serial_port metadata_options',
+  instance: `service_account_id secondary_disks security_group_id security_group_ids os_login serial_port metadata_options
+    address_id nat`,
   kms_key: 'rotation_period_hours',
   kubernetes_cluster: `service_account_id node_service_account_id security_group_id security_group_ids
     maintenance_policy master_logging`,

@@ -27,7 +27,6 @@ const BY_HAND: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
     security_group_id: [`${NIC}.securityGroupIds`, [ID]],
     ipv4_address: [`${NIC}.address`, '10.0.0.99'],
     address_id: [`${NIC}.natAddress`, '198.51.100.7'],
-    nat: [`${NIC}.natAddress`, ''],
   },
   disk: {
     zone_id: ['zoneId', ZONE],

@@ -43,9 +43,10 @@ const STEPS: Steps = edited(
     system: ['compute.disk', { ...MACHINE['boot']?.[1], name: 'system' }],
     host: [
       'compute.instance',
-      { ...SMALL_MACHINE, name: 'host', boot_disk_dependency: 'system' },
+      { ...SMALL_MACHINE, name: 'host', boot_disk_dependency: 'system', address_dependency: 'address' },
       { allow_restart: true },
     ],
+    fixed: ['vpc.address', { ...MACHINE['address']?.[1], name: 'fixed' }],
     lan: ['vpc.network', { name: 'lan' }],
     admins: ['vpc.security_group', { name: 'admins', network_dependency: 'net', rules: rules(22) }],
     robot: ['iam.service_account', { name: 'robot' }],
@@ -97,11 +98,13 @@ const EDITS: Readonly<Record<string, readonly object[]>> = {
   machine: each({
     ...{ memory_gib: 8, cores: 4, core_fraction: 50, platform_id: 'standard-v2', preemptible: false, ...ROBOT },
     secondary_disks: [{ disk_dependency: 'data', device_name: 'data' }],
+    nat: false,
   }),
   host: [
     ...GROUPS,
     ...each({ os_login: true, serial_port: true, metadata_options: { gce_http_token: false } }),
     { docker_compose_file: 'compose.yml', docker_compose_sha256: sha256Hex(COMPOSE) },
+    { address_dependency: 'fixed' },
     { platform_id: 'standard-v3-t4', core_fraction: 100, gpus: 1, cores: 4, memory_gib: 16 },
   ],
   kms: each({ default_algorithm: 'aes-128', rotation_period_hours: 24, deletion_protection: false }),

@@ -94,15 +94,6 @@ const HELD: readonly [what: string, edits: readonly Edit[], address: string, tol
     'instance',
     `ipv4_address ${INTERFACE}`,
   ],
-  [
-    "a machine's address",
-    [
-      OTHER('other', 'vpc.address', 'name: other, zone_id: ru-central1-a'),
-      ['address_dependency: address', 'address_dependency: other'],
-    ],
-    'instance',
-    `address_id ${INTERFACE}`,
-  ],
 ];
 
 function edited(edits: readonly Edit[]): (text: string) => string {

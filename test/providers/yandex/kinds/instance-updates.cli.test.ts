@@ -173,13 +173,3 @@ test('the plan warns of a disk that is detached while its machine runs', async (
   await cloud.yc('compute', 'instance', 'stop', '--name', 'machine');
   expect(await outcome([])).not.toContain('INTERRUPTS');
 });
-
-test("the refusal of a machine's new public address names the commands that can change it", async () => {
-  const steps = edited(
-    { ...NETWORK, ...only(MACHINE, 'account', 'boot', 'machine') },
-    { machine: { secondary_disks: [] } },
-  );
-  const cloud = await openServices(steps);
-  declareServices(cloud, edited(steps, { machine: { nat: false } }));
-  expect((await cloud.plan()).stdout).toContain('remove-one-to-one-nat');
-});

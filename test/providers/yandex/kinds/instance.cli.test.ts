@@ -11,11 +11,6 @@ describe('a machine', () => {
   it('has no public address and no security group by default', async () => {
     const cloud = await openConverged(machine());
     expect(machineOf(cloud)?.networkInterfaces).toMatchObject([{ natAddress: '', securityGroupIds: [] }]);
-    declareWorkflow(cloud, machine({ nat: true }));
-    expect(stepAt((await cloud.plan()).plan, 'vm')).toMatchObject({
-      change: 'blocked',
-      diff: { nat: { actual: false } },
-    });
     await reimport(cloud, 4);
   });
 

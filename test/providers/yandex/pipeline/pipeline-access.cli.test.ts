@@ -72,6 +72,18 @@ test.each([
   expect(grants()[FOLDER].plan.includes('compute.viewer')).toBe(reads);
 });
 
+test("a machine's address takes no further role, and its folder gets the same", async () => {
+  const address: Steps = {
+    address: ['vpc.address', MACHINE['address']?.[1] ?? {}, { settings: { folder_id: OTHER_FOLDER } }],
+  };
+  const { grants } = await openPipeline({
+    ...edited(MACHINE, { machine: { address_dependency: 'address' } }),
+    ...address,
+  });
+  for (const folder of [FOLDER, OTHER_FOLDER])
+    expect(grants()[folder]).toMatchObject({ apply: ['editor'], plan: ['auditor'] });
+});
+
 test("with every kind, no reader gets objects or secrets, and the applier's further roles are marked", async () => {
   const { grants, text, printed } = await openPipeline(EVERYTHING);
   expect(Object.keys(grants())).toEqual([FOLDER]);

@@ -62,6 +62,7 @@ test.each([
   ['the policies of Kubernetes', POLICIES, POLICIES_EDITS],
   ['common settings', COMMON, COMMON_EDITS],
   ['a machine', MACHINE, MACHINE_EDITS],
+  ['a public address', MACHINE, { machine: { address_dependency: 'address' } }],
 ])('the fake answers the life of %s with fields of the protos', { timeout: 120_000 }, async (_, steps, edits) => {
   const [found, seen] = [new Set<string>(), new Set<string>()];
   const cloud = intercepted(await openYcWithKnobs({ operationPolls: 0 }), (run) => async (argv, ...rest) => {

@@ -115,6 +115,8 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
     'security-group-id',
     'clear-security-groups',
   ],
+  'compute instance add-one-to-one-nat': [...CHANGE, 'network-interface-index', 'nat-address'],
+  'compute instance remove-one-to-one-nat': [...CHANGE, 'network-interface-index'],
   'compute instance attach-disk': [...CHANGE, 'disk-id', 'device-name'],
   'compute instance detach-disk': [...CHANGE, 'disk-id'],
   'compute instance-group list-instances': ['id', 'name', 'limit'],

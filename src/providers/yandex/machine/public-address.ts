@@ -1,0 +1,77 @@
+// The public address of a machine's first interface. `nat` says whether it has one, and `address_id` which one.
+
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import type { JsonObject, ValueObject } from '../../../core/values/value.ts';
+import { type DangerRule, externalAddress } from '../../kit/dangers.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
+import type { Update } from '../inputs/change-modes.ts';
+import type { Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+
+export const ADDRESS_FIELDS = ['address_id', 'nat'];
+export const [REMOVE_ADDRESS, ADD_ADDRESS] = ['remove-one-to-one-nat', 'add-one-to-one-nat'];
+export const FIRST_INTERFACE = ['--network-interface-index', '0'];
+
+/** A machine that swaps its address was public before. */
+export const gainsAddress: DangerRule = {
+  ...externalAddress,
+  find: (path, before, after, sides) =>
+    sides[0]['nat'] === true ? [] : externalAddress.find(path, before, after, sides),
+};
+
+/** Whether an update of the `changed` fields takes the address from a machine that has one. */
+export function removesAddress(desired: ValueObject, changed: readonly string[]): boolean {
+  return changed.includes('address_id' in desired ? 'address_id' : 'nat');
+}
+
+/** Each command as its verb and flags. An unknown `nat` is planned as the opposite of the live one. */
+export function addressCommands({ desired, changed, hasNat = false, reservedIp }: Update): readonly Words[] {
+  const removal = hasNat && removesAddress(desired, Object.keys(changed)) ? [[REMOVE_ADDRESS, ...FIRST_INTERFACE]] : [];
+  if (!('address_id' in changed)) return 'nat' in changed && !hasNat ? [[ADD_ADDRESS, ...FIRST_INTERFACE]] : removal;
+  const ip = reservedIp ?? PLACEHOLDERS.publicAddress(String(changed['address_id']));
+  return [...removal, [ADD_ADDRESS, ...FIRST_INTERFACE, '--nat-address', ip]];
+}
+
+/** A step declares one of the two fields, but its commands, dangers, uses and price depend on both. */
+export function impliedByNat({ address }: NonNullable<Live['nat']>): JsonObject {
+  return { nat: true, ...(address && { address_id: address.id }) };
+}
+
+export function isDynamic({ watchedSettings }: Live): boolean {
+  return Boolean(watchedSettings?.['dynamic']);
+}
+
+/** The warning for an update that removes or swaps the address. */
+export function lostAddress({ nat }: Live, desired: ValueObject, changed: readonly string[]): readonly Diagnostic[] {
+  if (nat === undefined || !removesAddress(desired, changed)) return [];
+  const { ip, address, dnsNames } = nat;
+  const gap = 'address_id' in desired ? ', and has none until the new one is added' : '';
+  const sentences = [
+    `The machine loses its public address${ip && ` ${ip}`}${gap}.`,
+    ...(ip === '' ? [] : [fateOf(address)]),
+    ...(dnsNames.length === 0 ? [] : [`These DNS records go with it: ${shortList(dnsNames, dnsNames.length)}.`]),
+  ];
+  return [diagnostic('INTERRUPTS', sentences.join(' '))];
+}
+
+function fateOf(address: Live | undefined): string {
+  if (address === undefined) return 'If that address is dynamic, it is gone for good.';
+  return isDynamic(address)
+    ? 'That address is dynamic, so it is gone for good.'
+    : 'That address is reserved, so this does not release it.';
+}
+
+const STAYS_RESERVED = {
+  reason: 'nat: true accepts any public address, so the machine keeps its reserved one.',
+  remedy: 'For a dynamic one, first apply nat: false.',
+};
+
+/** See `unsentFields`. Either input takes the place of the other. */
+export function unsentOfAddress(desired: ValueObject) {
+  return { nat: null, address_id: desired['nat'] === true && !('address_id' in desired) ? STAYS_RESERVED : null };
+}
+
+/** Whether the step's inputs for the address differ from the `applied` ones. */
+export function editsAddress(applied: JsonObject, desired: ValueObject): boolean {
+  return ADDRESS_FIELDS.some((field) => applied[field] !== desired[field]);
+}
