@@ -53,6 +53,11 @@ test.each([
   ['src/verbs/plan.ts', 'test/plan/checks/table.test.ts'],
   ['src/verbs/apply.ts', 'test/apply/signals.e2e.test.ts'],
   ['src/verbs/apply.ts', 'test/verbs/apply.cli.test.ts'],
+  ['src/ownership/protection/mark-and-sweep.ts', 'test/plan/deletion/declared-users.cli.test.ts'],
+  ['src/plan/deletion/prune.ts', 'test/ownership/protection/consent.cli.test.ts'],
+  ['src/apply/journal.ts', 'test/ownership/claims.test.ts'],
+  ['src/plan/intents/verdicts.ts', 'test/providers/yandex/writes/interrupted.cli.test.ts'],
+  ['src/core/log/fold.ts', 'test/ownership/claims.test.ts'],
 ])('a change to %s selects %s', (path, file) => {
   expect([...testsOfChanges([path])]).toContain(file);
 });

@@ -20,6 +20,25 @@ const FURTHER_TESTS = [
     source: /^src\/.*\/(preflight\/pipeline-[\w-]+|pipeline-access|pipeline-roles|lifetime-needs)\.ts$/,
     tests: /^test\/cli\/commands\/init\//,
   },
+  // Ownership and the planning of deletes decide together what stays, so each one's tests show the other's faults.
+  {
+    source: /^src\/(ownership\/|plan\/deletion\/|plan\/checks\/replacement\.ts)/,
+    tests: /^test\/(ownership|plan\/(access|checks|declared|deletion))\//,
+  },
+  // An apply checks its plan again, and leaves the intents that the next plan resolves.
+  {
+    source: /^src\/(apply\/|plan\/(digest|intents)\/|core\/changes\/changed-since-plan\.ts)/,
+    tests: /^test\/(apply|plan\/(checks|decide|deletion|intents))\/|^test\/ownership\/[^/]+$/,
+  },
+  // Some ways of an interrupted write or a replacement occur only on Yandex Cloud.
+  {
+    source: /^src\/plan\/(intents\/|checks\/replacement\.ts)/,
+    tests: /^test\/providers\/yandex\/(writes\/|children\/|inputs\/bucket-acl|ownership-)/,
+  },
+  // The fold's result is who owns what.
+  { source: /^src\/core\/log\/fold\.ts$/, tests: /^test\/(ownership|eventlog\/fold|plan\/facts)\// },
+  // An import runs on the provider that can't write.
+  { source: /\/read-only-provider\.ts$/, tests: /^test\/verbs\/import\/[^/]+$/ },
 ];
 
 /** The test files that the changes select: those in their mirror, those that import one directly, and further ones. */
