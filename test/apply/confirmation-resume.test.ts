@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasChanges } from '../../src/core/documents/plan.ts';
+import { DeferredTemplate, deferred } from '../../src/core/values/value.ts';
 import { at, boxFact, digestOf, House, outcomesOf, refusalOf } from '../support/in-memory/house.ts';
 import {
   box,
@@ -118,6 +119,29 @@ test('refuses to resume when someone else has created a planned resource', async
   const confirm = await upTo(house, boxUrn('top'));
   house.cloud.addBox('mid', { parent: house.cloud.boxes.get('top')?.id ?? '' });
   refusalOf(await house.apply(TREE, { confirm }));
+});
+
+test("refuses to resume when a waiting expression's input has changed that was known at the review", async () => {
+  const required = [
+    { address: 'top', path: 'resource.id' },
+    { address: 'look', path: 'resource.title' },
+  ];
+  const origin = { text: 'joined', fingerprint: 'joined', required };
+  const joined = new DeferredTemplate(origin, (lookup) => {
+    const parts = required.map((one) => lookup(one));
+    return parts.includes(undefined) ? undefined : parts.join();
+  });
+  const playbook = playbookOf([
+    box('top'),
+    readBox('look', 'same'),
+    box('leaf', { title: deferred(joined, required) }),
+  ]);
+  const house = site();
+  const confirm = await upTo(house, boxUrn('top'), playbook);
+  house.cloud.changeBox('same', { title: 'theirs' });
+  refusalOf(await house.apply(playbook, { confirm }));
+  house.cloud.changeBox('same', { title: null });
+  expect(at(await house.applied(playbook, { confirm }), 'leaf').outcome).toBe('changed');
 });
 
 test('an edited playbook is refused', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
 import type { RealisticCloud } from '../support/cloud/realistic.ts';
-import { writeShop } from '../support/scenes/realistic-shop.ts';
+import { MINUTE, P, writeShop } from '../support/scenes/realistic-shop.ts';
 import { applyAsText, instance, open, service } from '../support/scenes/slow-shop.ts';
 
 function failNext(cloud: RealisticCloud, method: string, path: string) {
@@ -28,6 +28,20 @@ describe('a failed operation', () => {
     expect(codesOf(step.diagnostics)).toEqual(['FAILED_STATE', 'REQUEST_OPTION']);
     await cloud.applied();
     expect((await cloud.report('drift --stack shop playbook.yaml')).code).toBe(0);
+  });
+
+  it("needs a new review if the repair would overwrite somebody's edit", async () => {
+    const cloud = await open();
+    writeShop(cloud, service());
+    const { digest } = (await cloud.plan()).plan;
+    failNext(cloud, 'POST', '/services\\?');
+    expectExit(await cloud.apply(digest), 7);
+    failNext(cloud, 'PATCH', '/services/app');
+    const template = { containers: [{ name: 'app', image: 'shop/app:theirs' }] };
+    await cloud.outOfBand('PATCH', `/v2/${P}/locations/europe-west1/services/app`, { template }, 'run');
+    cloud.clock.advance(10 * MINUTE);
+    expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', String(digest)]), 5);
+    expect(cloud.writes).toEqual([]);
   });
 
   it('records the values that Google kept, so that a reverted playbook removes them', async () => {

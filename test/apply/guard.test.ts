@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { codesOf, digestOf, House, outcomesOf, refusalOf } from '../support/in-memory/house.ts';
-import { box, ORG_GUARD, playbookOf, ref } from '../support/in-memory/playbooks.ts';
+import { box, ORG_GUARD, playbookOf, ref, stepOf } from '../support/in-memory/playbooks.ts';
 
 test('an apply sends nothing if the organisation has got another name than the pinned one', async () => {
   const house = new House();
@@ -26,6 +26,22 @@ test.each([
   const child = box('child', { parent: ref('top', 'resource.name') }, { guard: ORG_GUARD });
   const report = await house.applied(playbookOf([box('top', { parent }), child]));
   expect(outcomesOf(report)).toEqual({ top: 'changed', child: outcome });
+});
+
+test('a read in a place that turns out to be outside the guard is refused, and nothing is made of it', async () => {
+  const house = new House();
+  house.cloud.addBox('theirs');
+  const input = { name: 'theirs', parent: ref('top', 'resource.name') };
+  const steps = [
+    box('top', { parent: 'organizations/2' }),
+    stepOf('look', 'mem.store.boxes.describe', input, { guard: ORG_GUARD }),
+    box('copy', { title: ref('look', 'resource.id') }),
+  ];
+  expect(outcomesOf(await house.applied(playbookOf(steps)))).toEqual({
+    top: 'changed',
+    look: 'refused',
+    copy: 'blocked',
+  });
 });
 
 test('a place that the run creates under the same guard is not read again', async () => {

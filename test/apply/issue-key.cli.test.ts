@@ -49,6 +49,16 @@ describe('a new revision', () => {
     await expectSettled(cloud);
   });
 
+  it('needs a new review to delete the key of a create whose response was lost', async () => {
+    const { cloud } = await beforeRotation();
+    const { digest } = (await cloud.plan()).plan;
+    cloud.emulator.addFault({ method: 'POST', path: '/keys', nth: 1, action: { kind: 'resetAfter' } });
+    await cloud.apply(digest);
+    cloud.resetRequests();
+    expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', String(digest)]), 5);
+    expect(cloud.writes).toEqual([]);
+  });
+
   it('sends the version again after a passing fault', async () => {
     const { cloud } = await beforeRotation();
     cloud.emulator.addFault({ path: ':addVersion', nth: 1, action: { kind: 'reset' } });

@@ -17,3 +17,18 @@ it('deletes a parent whose etag moved during the slow delete of its contents', a
   onTestFinished(() => clock.mockRestore());
   expect(await remove(cloud, 'destroy')).toMatchObject({ code: 0, deleted: ['orders', 'sales'] });
 });
+
+it('keeps an empty parent whose etag moved during the slow delete of another resource', async () => {
+  const dataset = (name: string) =>
+    google(name, 'bigquery.datasets.ensure', { name: `${PROJECT}/datasets/${name}` }, FREE);
+  const cloud = await openProjectWith([dataset('costs'), dataset('sales')]);
+  const digest = await cloud.digestOf('destroy playbook.yaml');
+  const moved = { kind: 'respond', status: 200, body: { etag: 'moved' } } as const;
+  cloud.emulator.addFault({ method: 'GET', path: 'datasets/sales(\\?|$)', nth: 2, action: moved });
+  cloud.resetRequests();
+  const start = Date.now();
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => start + 60_000 * cloud.writes.length);
+  onTestFinished(() => clock.mockRestore());
+  await cloud.run(['destroy', 'playbook.yaml', '--parallelism=1', '--confirm', digest]);
+  expect(cloud.writes).toEqual([expect.stringMatching(/^DELETE .*costs$/)]);
+});

@@ -1,6 +1,8 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import { at, boxFact, codesOf, House, outcomesOf } from '../support/in-memory/house.ts';
+import { openLog, temporaryFolder } from '../eventlog/support/log.ts';
+import { at, boxFact, codesOf, House, outcomesOf, reportOf } from '../support/in-memory/house.ts';
 import {
   box,
   boxUrn,
@@ -148,6 +150,19 @@ test('a delete is refused if only the etag changed, whatever else the run create
   ]);
 });
 
+test("an earlier delete does not excuse somebody's change of the next resource", async () => {
+  const house = new House();
+  for (const name of ['first', 'a']) house.cloud.addBox(name);
+  const gate = house.cloud.hold(boxUrn('first'));
+  const running = house.applied(playbookOf([dropBox('first'), dropBox('a', { dependsOn: ['drop_first'] })]));
+  await gate.reached;
+  house.clock.advance(6000);
+  house.cloud.changeBox('a', {});
+  gate.open();
+  expect(at(await running, 'drop_a').outcome).toBe('refused');
+  expect(house.cloud.boxes.has('a')).toBe(true);
+});
+
 test('a delete is refused if it would remove more than the plan showed', async () => {
   const house = new House();
   house.cloud.addBox('a');
@@ -194,4 +209,37 @@ test('an update proceeds when a dependency in the same run changed its resource'
   const house = new House();
   const report = await afterAWhile(house, [box('a', { title: ref('first', 'resource.id') }, AFTER)], () => undefined);
   expect(at(report, 'a').outcome).toBe('changed');
+});
+
+test('a resource that two stacks of a slow run share is created once', async () => {
+  const house = new House();
+  const stacks = ['one', 'two'];
+  const sharers = stacks.map((stack) => box('a', {}, { address: `${stack}:a`, stack, selectedStack: stack }));
+  const running = house.apply(
+    { ...playbookOf(sharers), selectedStacks: new Set(stacks) },
+    {},
+    house.ports({
+      emit: ({ type }) => void (type === 'plan_summary' && house.clock.advance(6000)),
+    }),
+  );
+  expect(outcomesOf(reportOf(await running))).toEqual({ 'one:a': 'changed', 'two:a': 'noop' });
+  expect(house.cloud.written).toEqual([boxUrn('a')]);
+});
+
+test('a resource that has appeared does not count as done while another run deletes it', async () => {
+  const house = new House();
+  const path = join(await temporaryFolder(), 'log.jsonl');
+  const start = (...steps: StepMaker[]) => house.apply(playbookOf(steps), {}, house.ports({ log: openLog(path) }));
+  const [first, deletion] = [house.cloud.hold(boxUrn('first')), house.cloud.hold(boxUrn('a'))];
+  const ours = start(box('first', {}, { stack: 'ours' }), box('a', {}, { ...AFTER, stack: 'ours' }));
+  await first.reached;
+  house.cloud.addBox('a');
+  const theirs = start(dropBox('a', { stack: 'theirs' }));
+  await deletion.reached;
+  house.clock.advance(6000);
+  first.open();
+  const report = reportOf(await ours);
+  deletion.open();
+  await theirs;
+  expect(outcomesOf(report)).toEqual({ first: 'changed', a: 'refused' });
 });

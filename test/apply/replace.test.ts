@@ -61,3 +61,12 @@ test('refuses to resume with a create that was not reviewed', async () => {
   ]);
   expect(await house.apply(edited, run)).toMatchObject({ kind: 'refused', differences: [{ field: 'desired.note' }] });
 });
+
+test('refuses to resume a delete that had no effect once somebody has edited the old resource', async () => {
+  const { house, run } = await reviewed();
+  house.cloud.mishap('mem:store:shelf:organizations/1/old', { kind: 'lose', applied: false });
+  await house.applied(playbook, run);
+  for (const [id, old] of house.cloud.shelves) house.cloud.shelves.set(id, { ...old, note: 'theirs', etag: 2 });
+  expect(await house.apply(playbook, run)).toMatchObject({ kind: 'refused' });
+  expect([...house.cloud.shelves.values()]).toMatchObject([{ note: 'theirs' }]);
+});

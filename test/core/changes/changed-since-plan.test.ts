@@ -47,6 +47,41 @@ test('an update stops if a derived value would follow, and the plan did not say 
   expect(departureFrom({ change: 'update', observation: now }, now)).toBeNull();
 });
 
+test('an update stops if another derived value would follow than those that the plan showed', () => {
+  const seen = read();
+  const following = (...paths: string[]) => ({
+    ...seen,
+    change: { ...seen.change, followed: paths.map((path) => ({ path, desired: 80 })) },
+  });
+  const planned = { change: 'update', observation: following('slots', 'port') } as const;
+  expect(departureFrom(planned, following('port'))).toBeNull();
+  expect(departureFrom(planned, following('port', 'audience'))).not.toBeNull();
+});
+
+test('an update stops if somebody has set a field that the plan showed as unset', () => {
+  const planned = { change: 'update', observation: read({ size: null }) } as const;
+  expect(departureFrom(planned, read({ size: 3 }))?.fields).toEqual(['size']);
+});
+
+test('an update stops if it would overwrite one value that the plan did not show at that path', () => {
+  const leaf = (path: string, actual: string) =>
+    ({ field: path.replace(/\..*/, ''), path, actual, desired: 'y', changeable: 'yes' }) as const;
+  const withLeaves = (seen: PresentObservation, ...leaves: ReturnType<typeof leaf>[]) => ({
+    ...seen,
+    change: { ...seen.change, leaves },
+  });
+  const team = leaf('labels.team', 'x');
+  const planned = {
+    change: 'update',
+    observation: withLeaves(read({ labels: { team: 'x', tier: 'y' } }), team),
+  } as const;
+  expect(departureFrom(planned, withLeaves(read(), team, leaf('labels.tier', 'x')))?.fields).toEqual(['labels']);
+  const edited = read({ labels: { team: 'y', tier: 'x' } });
+  expect(departureFrom(planned, withLeaves(edited, leaf('labels.tier', 'x')))?.fields).toEqual(['labels']);
+  const resized = read({ size: 3, labels: { team: 'x', tier: 'y' } });
+  expect(departureFrom(planned, withLeaves(resized, team))?.fields).toEqual(['size']);
+});
+
 test('an update stops if the resource is gone, is another one, or would need a restart that was not shown', () => {
   const reads = [
     null,

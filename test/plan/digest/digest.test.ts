@@ -164,6 +164,28 @@ test('the digest of a delete step changes with anything live', async () => {
   expect(at((await house.plan(playbookOf([dropBox('old')]))).plan, 'drop_old').plan_digest).not.toBe(before);
 });
 
+test("a step's own digest changes with the id, the etag or a value alone", async () => {
+  const digests = [{}, { id: 'folders/9' }, { etag: 2 }, { title: 'theirs' }].map(async (live) => {
+    const house = new House();
+    house.cloud.addBox('a', live);
+    return at((await house.plan(playbookOf([box('a', { title: 'T' }, { reconcile: 'adopt' })]))).plan, 'a').plan_digest;
+  });
+  expect(new Set(await Promise.all(digests)).size).toBe(digests.length);
+});
+
+test('the digest of an adoption or a replacement covers the etag, and a replacement is of what one run recorded', async () => {
+  const digestWith = async (how: 'adopt' | 'replace', etag: number, execution_id = 1) => {
+    const house = new House();
+    const { id } = house.cloud.addBox('a', { etag });
+    if (how === 'adopt') return digestOf(await house.plan(playbookOf([box('a', {}, { reconcile: 'adopt' })])));
+    house.log.remember(boxFact('a', { resource_id: id, execution_id }));
+    return digestOf(await house.plan(playbookOf([box('a')]), { options: { replaces: ['a'] } }));
+  };
+  expect(await digestWith('adopt', 2)).not.toBe(await digestWith('adopt', 1));
+  expect(await digestWith('replace', 2)).not.toBe(await digestWith('replace', 1));
+  expect(await digestWith('replace', 1, 2)).not.toBe(await digestWith('replace', 1));
+});
+
 test('steps are digested in dependency order, then by address, regardless of written order', async () => {
   const house = new House();
   const steps = [box('z', {}, { dependsOn: ['m'] }), box('b'), box('m'), box('a', {}, { dependsOn: ['z'] })];

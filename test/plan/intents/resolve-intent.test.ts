@@ -230,6 +230,28 @@ test('a renaming write that was cut short is recorded under both names', async (
   expect(model.owned.get(fresh)?.origin).toBe('created');
 });
 
+test('a rename that ends during the refresh frees the old name, and is recorded for the run that sent it', async () => {
+  const house = new House();
+  const [old, fresh] = ['mem:store:shelf:organizations/1/old', 'mem:store:shelf:organizations/1/new'];
+  const { id } = house.cloud.addShelf('organizations/1', 'new');
+  const desired = { parent: 'organizations/1', title: 'old' };
+  house.log.remember({ ...boxFact('x'), urn: old, resource_type: 'shelf', resource_id: id, desired });
+  const playbook = playbookOf([box('first'), shelf('new', { note: 'n' }, { dependsOn: ['first'] })]);
+  house.cloud.mishap(fresh, { kind: 'pending', operation: 'operations/1' });
+  await house.applied(playbook);
+  const sender = house.log.intents.at(-1)?.execution_id;
+  house.cloud.boxes.delete('first');
+  const gate = house.cloud.hold(boxUrn('first'));
+  const running = house.applied(playbook);
+  await gate.reached;
+  house.cloud.finishOperation('operations/1');
+  house.clock.advance(6000);
+  gate.open();
+  expect(at(await running, 'new').outcome).toBe('noop');
+  expect([...(await house.log.read('cloud')).model.owned.keys()].sort()).toEqual([boxUrn('first'), fresh]);
+  expect(house.log.facts.findLast(({ urn }) => urn === fresh)?.execution_id).toBe(sender);
+});
+
 test('a plan shows settlements and writes none', async () => {
   const house = new House();
   await interrupted(house, { kind: 'lose', applied: true });

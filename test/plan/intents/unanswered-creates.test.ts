@@ -50,6 +50,20 @@ test('a resource that becomes visible during the run is attributed to the earlie
   expect((await house.log.read('cloud')).model.owned.get(boxUrn('a'))?.origin).toBe('created');
 });
 
+test("a create is logged as failed if the resource that becomes visible during the run is somebody else's", async () => {
+  const house = await hidden();
+  const gate = house.cloud.hold(boxUrn('first'));
+  const running = house.applied(playbookOf([box('first'), box('a', { title: 'T' }, { dependsOn: ['first'] })]));
+  await gate.reached;
+  house.cloud.hidden.clear();
+  house.cloud.madeByOthers.add('a');
+  house.clock.advance(6000);
+  gate.open();
+  expect(at(await running, 'a').outcome).toBe('noop');
+  expect(house.log.outcomes.findLast(({ intent_sequence }) => intent_sequence === 1)?.status).toBe('failed');
+  expect((await house.log.read('cloud')).model.owned.get(boxUrn('a'))?.origin).toBe('found');
+});
+
 test('destroy is incomplete while a create is uncertain', async () => {
   const house = await hidden();
   const { plan } = await house.plan(ONE, { verb: 'destroy' });

@@ -57,6 +57,8 @@ export class MemoryCloud {
   readonly hidden = new Set<string>();
   /** Names whose reads fail with something that says nothing about existence. */
   readonly unreadable = new Map<string, Diagnostic>();
+  /** Names of boxes whose reads prove that an interrupted create did not make them. */
+  readonly madeByOthers = new Set<string>();
   readonly blockers = new Map<string, Diagnostic>();
   /** Obstacles to a create, by the resource's name or title. */
   readonly uncreatable = new Map<string, Diagnostic>();

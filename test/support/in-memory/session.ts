@@ -61,7 +61,8 @@ export class MemorySession implements ReadSession {
     if (problem !== undefined) return { kind: 'unreadable', why: problem };
     if (this.#cloud.hidden.has(name))
       return { kind: 'not_visible', why: diagnostic('NOT_VISIBLE', `${name} does not exist, or may not be seen.`) };
-    return observe(this.#cloud, target);
+    const seen = observe(this.#cloud, target);
+    return seen.kind === 'present' && this.#cloud.madeByOthers.has(name) ? { ...seen, isOfOperation: false } : seen;
   }
 
   async read(_declaration: Declaration, desired: ValueObject): Promise<ReadResult> {

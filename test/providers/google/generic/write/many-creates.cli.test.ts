@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { objectOf } from '../../../../../src/core/values/value.ts';
 import type { FaultAction } from '../../../../../src/emulator/google/options.ts';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
@@ -133,6 +133,16 @@ describe('a resource that a lagging list hides', () => {
     expect(report.summary).toMatchObject({ changed: 7 });
     expect(await cloud.outOfBand('GET', `${TOPICS}/topic-5`)).toMatchObject({ labels: theirs });
     expect(stepAt((await cloud.plan('--target', 'topic_5')).plan, 'topic_5').present).toBe(true);
+  });
+
+  it('is not owned if a slow apply reads it again, and finds it as declared', async () => {
+    const cloud = await hiding(labels);
+    cloud.resetRequests();
+    const start = Date.now();
+    const clock = vi.spyOn(Date, 'now').mockImplementation(() => start + 6000 * cloud.writes.length);
+    onTestFinished(() => clock.mockRestore());
+    const { report } = await cloud.apply((await cloud.plan()).plan.digest, '--parallelism=1');
+    expect(stepAt(report, 'topic_5')).toMatchObject({ outcome: 'refused', provider_fact: null });
   });
 
   it.each([{ team: 'theirs' }, { ...labels, by: 'hand' }])(
