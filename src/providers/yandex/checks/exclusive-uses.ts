@@ -7,6 +7,7 @@ import { kindOf } from '../actions.ts';
 import { without } from '../inputs/fields.ts';
 import type { Live } from '../live-resource.ts';
 import { isStrangers } from '../ownership-labels.ts';
+import { withAbandonedHolder } from '../read/machine-address.ts';
 import { listInStack } from '../read/related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
 
@@ -32,7 +33,8 @@ export async function readClaims(
   const known = (values: JsonObject) => claims(values).filter((what) => !unknown.some((text) => what.includes(text)));
   const [declared, held] = [known(desired), live === null ? [] : claims(live.fields)];
   const added = without(declared, held);
-  const others = added.length === 0 ? [] : await listInStack(definition, reads, target);
+  const listed = added.length === 0 ? [] : await listInStack(definition, reads, target);
+  const others = live === null ? await withAbandonedHolder(listed, target, own, reads) : listed;
   const wanted = added.map((what) => {
     const rival = others.find(({ id, fields }) => id !== own && claims(fields).includes(what));
     const holder = rival ? { id: rival.id, text: `The ${noun} ${rival.name} (${rival.id}) has ${what}` } : null;

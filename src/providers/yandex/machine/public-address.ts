@@ -1,12 +1,12 @@
 // The public address of a machine's first interface. `nat` says whether it has one, and `address_id` which one.
 
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import type { JsonObject, ValueObject } from '../../../core/values/value.ts';
+import type { JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
 import { type DangerRule, externalAddress } from '../../kit/dangers.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Update } from '../inputs/change-modes.ts';
 import type { Words } from '../kind-types.ts';
-import type { Live } from '../live-resource.ts';
+import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
 
 export const ADDRESS_FIELDS = ['address_id', 'nat'];
 export const [REMOVE_ADDRESS, ADD_ADDRESS] = ['remove-one-to-one-nat', 'add-one-to-one-nat'];
@@ -58,7 +58,7 @@ function fateOf(address: Live | undefined): string {
   if (address === undefined) return 'If that address is dynamic, it is gone for good.';
   return isDynamic(address)
     ? 'That address is dynamic, so it is gone for good.'
-    : 'That address is reserved, so this does not release it.';
+    : 'That address stays reserved until it is deleted.';
 }
 
 const STAYS_RESERVED = {
@@ -69,6 +69,13 @@ const STAYS_RESERVED = {
 /** See `unsentFields`. Either input takes the place of the other. */
 export function unsentOfAddress(desired: ValueObject) {
   return { nat: null, address_id: desired['nat'] === true && !('address_id' in desired) ? STAYS_RESERVED : null };
+}
+
+/** The inputs for the address that the label `infra-spec` may cover. A dependency enters it by its logical id. */
+export function formerAddressInputs({ nat }: Live, declared: Value | undefined): readonly ValueObject[] {
+  const logicalIds = [nat?.address?.labels[RESOURCE_LABEL], declared].filter((id) => id !== undefined);
+  const reserved = logicalIds.flatMap((address_id) => [{ address_id }, { address_id, nat: true }]);
+  return [{ nat: false }, { nat: true }, ...reserved];
 }
 
 /** Whether the step's inputs for the address differ from the `applied` ones. */

@@ -38,7 +38,13 @@ import { type Live, SPEC_LABEL } from '../live-resource.ts';
 import { COMPOSE_OFFSETS, VARIABLES } from '../machine/file-variables.ts';
 import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from '../machine/logins.ts';
 import { withKeyRing } from '../machine/metadata.ts';
-import { editsAddress, impliedByNat, unsentOfAddress } from '../machine/public-address.ts';
+import {
+  ADDRESS_FIELDS,
+  editsAddress,
+  formerAddressInputs,
+  impliedByNat,
+  unsentOfAddress,
+} from '../machine/public-address.ts';
 import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
 import { undoOf } from '../watching/undo-drift.ts';
 import { withoutCredentials } from './credentials.ts';
@@ -388,14 +394,24 @@ function hiddenState(live: Live, target: Compared): HiddenState {
   if (specOf(desired) === '' || specOf(desired) === label) return 'same';
   const shown = Object.fromEntries(Object.entries(desired).map(([key, value]) => [key, live.fields[key] ?? value]));
   const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
+  // An edit of the address changes which inputs the step has, so the live fields don't give the former ones.
+  const withFormerAddress = (spec: ValueObject, ids: ValueObject) =>
+    (definition.isMachine ? formerAddressInputs(live, ids['address_id']) : []).map((former) => ({
+      ...omit({ ...spec, ...omit(ids, moved) }, ADDRESS_FIELDS),
+      ...former,
+    }));
   const matches = (spec: ValueObject) =>
-    logicalIdHistory(options).some((ids) => specDigest(definition, spec, omit(ids, moved)) === label);
+    logicalIdHistory(options).some(
+      (ids) =>
+        specDigest(definition, spec, omit(ids, moved)) === label ||
+        withFormerAddress(spec, ids).some((former) => specDigest(definition, former, {}) === label),
+    );
   // An interrupted update or an adoption has changed the fields, but not the label yet.
   const applied = objectOf(recorded);
   const isAsApplied =
     specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
   const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
-  // The label was made with the former input for the address, which no read shows.
+  // The log also knows an address that the machine no longer has.
   if (matches(shown) || (isAsApplied && (trustsLog || editsAddress(applied, desired)))) return 'same';
   return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
 }

@@ -8,29 +8,38 @@ import { hasListeners } from '../define-kind.ts';
 import { addressIdOf } from '../deletion/delete-obstacles.ts';
 import { isId } from '../inputs/formats.ts';
 import type { KindDefinition } from '../kind-types.ts';
-import type { Live } from '../live-resource.ts';
+import { type Live, SPEC_LABEL } from '../live-resource.ts';
 import { isDynamic } from '../machine/public-address.ts';
 import { isStrangers } from '../ownership-labels.ts';
 import type { Reads } from '../yc/reads.ts';
 import { isInOtherZone } from './find-resource.ts';
 import { getUsed, listInStack, readUsed } from './related-folders.ts';
+import { specOf } from './spec.ts';
 
-type Step = Pick<Target, 'declaration' | 'desired' | 'stackUrns'>;
+type Step = Pick<Target, 'declaration' | 'desired' | 'stackUrns' | 'urnsOf'>;
 
 function addressKindOf({ declaration }: Step): KindDefinition | undefined {
   return kindOf(declaration.action.resourceType).dependencies.find(({ kind }) => kind.links.isUsedByIp)?.kind;
 }
 
 /** Adds `address_id` where the step declares it, and `nat.address` where the step gives that address up. */
-export async function withAddress(live: Live, step: Step, reads: Reads): Promise<Live> {
+export async function withAddress(live: Live, step: Target, reads: Reads): Promise<Live> {
   const kind = addressKindOf(step);
   if (kind === undefined) return live;
-  if (!('address_id' in step.desired))
-    return step.desired['nat'] === false ? await withLeavingAddress(live, kind, step, reads) : live;
+  if (!('address_id' in step.desired)) {
+    const isGivenUp = step.desired['nat'] === false || mayHaveNamedAddress(live, step);
+    return isGivenUp ? await withLeavingAddress(live, kind, step, reads) : live;
+  }
   const declared = textAt(step.desired, 'address_id');
   const isKept = declared !== '' && addressIdOf(live, await withDeclared(kind, declared, reads)) === declared;
   const machine = isKept ? live : await withLeavingAddress(live, kind, step, reads);
   return { ...machine, fields: { ...live.fields, address_id: isKept ? declared : (machine.nat?.address?.id ?? '') } };
+}
+
+/** Whether the step was edited, and no log says if it named the address before. See `formerAddressInputs`. */
+function mayHaveNamedAddress({ nat, labels }: Live, { recorded, desired }: Target): boolean {
+  const isEdited = SPEC_LABEL in labels && labels[SPEC_LABEL] !== specOf(desired);
+  return recorded === undefined && isEdited && Boolean(nat?.ip);
 }
 
 /** The folder's addresses, and the declared one: the list may be cut off, or that one may lie in another folder. */
@@ -77,8 +86,8 @@ export async function readNewAddress(
   return why === null ? { ip } : { why };
 }
 
-const FREE_IT_FIRST = 'Take it from there in an earlier apply, or choose another address.';
-const MOVE_IN_TWO = 'A move takes two applies: first give that machine nat: false, or another address.';
+const FREE_IT_FIRST = 'Free it there first, or choose another address.';
+const MOVE_IN_TWO = 'A move takes two applies: first give that machine nat: false or another address, or delete it.';
 
 /** Whether the cloud counts a stopped machine's address as used is not documented, so the machines are always searched. */
 async function whyTaken(address: Live, machine: Live, step: Step, reads: Reads): Promise<Diagnostic | null> {
@@ -86,13 +95,14 @@ async function whyTaken(address: Live, machine: Live, step: Step, reads: Reads):
   const holder = await withIp(address.publicAddresses[0] ?? '', kinds, step, reads);
   if (holder?.id === machine.id)
     return conflict(address, 'is on another interface of this machine', 'Remove it there with yc, or choose another.');
-  if (holder !== undefined) return heldBy(holder, address);
+  if (holder !== undefined) return heldBy(holder, address, step);
   return address.isUsed ? conflict(address, "is in use, by a resource that infra can't see", FREE_IT_FIRST) : null;
 }
 
-function heldBy({ kind, name, id }: Live, address: Live): Diagnostic {
-  const { noun, isMachine } = kindOf(kind);
-  return conflict(address, `is in use by the ${noun} ${name} (${id})`, isMachine ? MOVE_IN_TWO : FREE_IT_FIRST);
+function heldBy(holder: Live, address: Live, step: Step): Diagnostic {
+  const { noun, isMachine } = kindOf(holder.kind);
+  const hint = isMachine && !isStrangers(holder, step) ? MOVE_IN_TWO : FREE_IT_FIRST;
+  return conflict(address, `is in use by the ${noun} ${holder.name} (${holder.id})`, hint);
 }
 
 function whyUnfit(address: Live, { desired }: Step): Diagnostic | null {
@@ -105,21 +115,45 @@ function whyUnfit(address: Live, { desired }: Step): Diagnostic | null {
 }
 
 function conflict({ id, publicAddresses: [ip] }: Live, predicate: string, hint: string): Diagnostic {
-  return diagnostic('CONFLICT', `The address ${ip === undefined ? id : `${ip} (${id})`} ${predicate}.`, { hint });
+  return diagnostic('CONFLICT', `The address ${ip ?? id} ${predicate}.`, { hint });
 }
 
-/**
- * Why a new machine can't have its address: another one has it, and nothing orders the create after its release. A
- * holder that the plan may delete or replace first is left to the cloud.
- */
-export async function whyAddressIsHeld(target: Target, replaced: string | undefined, reads: Reads) {
+/** The address that a new machine is to get, with the machine that has it now, unless that is the `replaced` one. */
+async function heldAddress(target: Target, replaced: string | undefined, reads: Reads) {
   const [kind, id] = [addressKindOf(target), textAt(target.desired, 'address_id')];
   if (kind === undefined || !isId(id) || target.plan === null) return null;
   const address = await readUsed(kind, id, reads).catch(() => null);
   const machines = kindOf(target.declaration.action.resourceType);
   const holder = await withIp(address?.publicAddresses[0] ?? '', [machines], target, reads);
   if (address === null || holder === undefined || holder.id === replaced) return null;
+  return { address, holder, holdersStep: target.plan.stepFor(holder.id) };
+}
+
+/**
+ * Why a new machine can't have its address: another one has it, and nothing orders the create after its release. A
+ * holder with a step that deletes it is left to the cloud.
+ */
+export async function whyAddressIsHeld(target: Target, replaced: string | undefined, reads: Reads) {
+  const held = await heldAddress(target, replaced, reads);
+  if (held === null) return null;
+  const { address, holder, holdersStep } = held;
   const isAwaited = target.dependencies?.().some(({ resource }) => objectOf(resource)['id'] === holder.id);
-  const stays = target.plan.stepFor(holder.id) === 'ensure' || isStrangers(holder, target);
-  return stays && !isAwaited ? heldBy(holder, address) : null;
+  const stays = holdersStep === 'ensure' || isStrangers(holder, target);
+  return stays && !isAwaited ? heldBy(holder, address, target) : null;
+}
+
+/**
+ * Adds `address_id` to the one of `machines` that has a new machine's address, if its step is gone. The plan then
+ * treats it as it treats the holder of a disk.
+ */
+export async function withAbandonedHolder(
+  machines: readonly Live[],
+  target: Target,
+  replaced: string | undefined,
+  reads: Reads,
+): Promise<readonly Live[]> {
+  const held = await heldAddress(target, replaced, reads);
+  if (held === null || held.holdersStep !== undefined || isStrangers(held.holder, target)) return machines;
+  const fields = { ...held.holder.fields, address_id: held.address.id };
+  return machines.map((one) => (one.id === held.holder.id ? { ...one, fields } : one));
 }

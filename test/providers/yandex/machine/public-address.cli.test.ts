@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CommandResult } from '../../../../src/providers/command-runner.ts';
 import { expectExit, stepAt } from '../../../support/cloud/google.ts';
@@ -84,8 +85,8 @@ describe('one apply', () => {
     ],
     ['dynamic', ONE, [REMOVE, ADD], LOST, /^INTERRUPTS: .* until the new one is added\. .* gone for good\. $/],
     ['dynamic', { ...ONE, nat: true }, [REMOVE, ADD], LOST, /^INTERRUPTS: .* gone for good\. $/],
-    ['one', TWO, [REMOVE, ADD], LOST, /^INTERRUPTS: .* does not release it\. $/],
-    ['one', {}, [REMOVE], LOST, /^INTERRUPTS: .* does not release it\. $/],
+    ['one', TWO, [REMOVE, ADD], LOST, /^INTERRUPTS: .* stays reserved until it is deleted\. $/],
+    ['one', {}, [REMOVE], LOST, /^INTERRUPTS: .* stays reserved until it is deleted\. $/],
   ] as const)('leads from %s to %j', async (from, input, verbs, dangers, said) => {
     const cloud = await OPEN[from]();
     const { id } = machineNamed(cloud) ?? {};
@@ -147,7 +148,7 @@ describe('one apply', () => {
     const far = address('far', { settings: { folder_id: OTHER_FOLDER } });
     await expectSettled(cloud, (await planOf(cloud, { ...site(reserved('far')), ...far })).digest);
     const back = await planOf(cloud, site(ONE), '--prune');
-    expect(back).toMatchObject({ dangers: ['stopped-workload'], said: expect.stringContaining('does not release it') });
+    expect(back).toMatchObject({ dangers: ['stopped-workload'], said: expect.stringContaining('stays reserved') });
     await expectSettled(cloud, back.digest, '--prune');
     expect(addressNamed(cloud, 'far')).toBeUndefined();
   });
@@ -195,6 +196,29 @@ describe('one apply', () => {
     const step = await planOf(cloud, { ...site(reserved('kept')), ...address('kept', { resource_id: id }) });
     expect(step).toMatchObject({ dangers: [], said: '' });
     expect(await expectSettled(cloud, step.digest)).toEqual([]);
+  });
+});
+
+describe('without the log', () => {
+  test.each([
+    ['none', ONE, [ADD]],
+    ['dynamic', ONE, [REMOVE, ADD]],
+    ['one', TWO, [REMOVE, ADD]],
+    ['one', {}, [REMOVE]],
+    ['one', DYNAMIC, []],
+  ] as const)('a change from %s to %j is not taken for a new SSH key', async (from, input, verbs) => {
+    const cloud = await OPEN[from]();
+    rmSync(cloud.logFile);
+    const step = await planOf(cloud, site(input, { replace: true }));
+    expect(step).toMatchObject({ change: 'update', said: expect.not.stringContaining('SSH key') });
+    expectExit(await cloud.apply(step.digest), 0);
+    expect([machineVerbs(cloud), await changes(cloud)]).toEqual([verbs, {}]);
+  });
+
+  test('a new SSH user beside a new address is still noticed', async () => {
+    const cloud = await OPEN.one();
+    rmSync(cloud.logFile);
+    expect((await planOf(cloud, site({ ...TWO, ssh_username: 'ops' }))).said).toContain('another SSH key');
   });
 });
 
@@ -331,6 +355,27 @@ describe('an address that the machine cannot have', () => {
       '',
       ipOf(cloud, 'one'),
     ]);
+  });
+
+  test('is that of a machine without a step, which a new one waits for until it is pruned', async () => {
+    const cloud = await OPEN.one();
+    declareServices(cloud, { ...without(site(), 'vm'), ...machine('next', ONE) });
+    const { change, diagnostics } = stepAt((await cloud.plan('--prune')).plan, 'next');
+    const why = diagnostics.find(({ code }) => code === 'CONFLICT');
+    expect([change, why?.detail]).toEqual(['blocked', expect.stringContaining('The machine vm (')]);
+    const [, urn = ''] = /--prune --target ([\w:/-]+)/.exec(why?.hint ?? '') ?? [];
+    await cloud.applied('--prune', '--target', urn);
+    await cloud.applied();
+    expect(ipOfMachine(cloud, 'next')).toBe(ipOf(cloud, 'one'));
+  });
+
+  test('is that of a machine that no step can change, and the hint fits', async () => {
+    const cloud = await twoMachines();
+    expect((await planOf(cloud, site(TWO), '--prune')).said).toMatch(/A move takes two applies.*or delete it/);
+    const { id = '' } = machineNamed(cloud, 'other') ?? {};
+    const labels = { 'managed-by': 'terraform' };
+    cloud.fake.change(({ resources }) => Object.assign(Object(resources.instance[id]), { labels }));
+    expect((await planOf(cloud, site(TWO))).said).toMatch(/by the machine other .* Free it there first/);
   });
 
   test('is taken while the apply runs', async () => {
