@@ -166,6 +166,15 @@ test('a shared resource keeps its container, declared or not', async () => {
   expect(house.cloud.grants.size).toBe(1);
 });
 
+test('a shared resource keeps its container also if its step was removed before the first destroy', async () => {
+  const house = new HouseOfStacks();
+  const inner = grant('g', { box: 'x' });
+  await house.applied(playbookOf([box('x'), inner]), { options: { stack: 'a' } });
+  await house.applied(playbookOf([inner]), { options: { stack: 'b' } });
+  await house.destroy('a');
+  expect(house.exists).toBe(true);
+});
+
 test('a protected container stays claimed while it keeps contents of the stack', async () => {
   const house = new HouseOfStacks();
   const playbook = playbookOf([box('x', {}, { protect: true }), grant('g', { box: 'x' })]);
@@ -222,6 +231,12 @@ test.each([
   expect(at(await house.destroy(first), 'x').record).toBe('release');
   await house.ensure(last);
   expect(at(await house.destroy(last), 'x').held).toContain('found as declared');
+});
+
+test('a delete step takes no resource from a claimant that an earlier release recorded', async () => {
+  const house = asReleased();
+  await house.apply(playbookOf([dropBox('x')]), { options: { stack: 'b' } });
+  expect(house.exists).toBe(true);
 });
 
 test("an earlier release's forget by the last stack to write still ends every claim", () => {

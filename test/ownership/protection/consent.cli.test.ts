@@ -153,6 +153,13 @@ describe('unprotect', () => {
     expect((await remove(cloud, 'prune', listed, [reader(SQL)])).sent).toEqual([]);
   });
 
+  it('keeps the database of an instance that only a live value names', async () => {
+    const cloud = await openProjectWith([instance(false), database(), reader('nothing')]);
+    const path = `/v2/${PROJECT}/locations/europe-west1/services/shop?updateMask=annotations`;
+    await cloud.outOfBand('PATCH', path, { annotations: { uses: SQL } }, 'run');
+    expect((await remove(cloud, 'prune', ['orders'], [reader('nothing')])).sent).toEqual([]);
+  });
+
   it('does not outweigh a protect: true that is not applied yet', async () => {
     const cloud = await openProjectWith([google('main', 'sqladmin.instances.ensure', { name: SQL }), database()]);
     cloud.declare([google('main', 'sqladmin.instances.ensure', { name: SQL }, KEPT), database()]);

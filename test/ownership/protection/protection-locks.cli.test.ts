@@ -160,6 +160,17 @@ describe('on Yandex Cloud', () => {
     expect(yandex.writesOf(cloud)).toEqual([expect.stringContaining('records')]);
   });
 
+  it("a guarded cluster keeps its user from destroy, in spite of the defaults' protect: false", async () => {
+    const cloud = await releasedByDefaults({
+      ...yandex.edited(yandex.only(yandex.EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'), {
+        pg: { deletion_protection: true },
+      }),
+      analyst: ['postgresql.user', { cluster_dependency: 'pg', name: 'analyst' }],
+    });
+    expectExit(await yandex.destroy(cloud), 2);
+    expect(yandex.writesOf(cloud)).toEqual([]);
+  });
+
   it('so does a zone whose protection was turned on by hand', async () => {
     const cloud = await yandex.openServices(RECORDS);
     cloud.fake.change(({ services }) => {

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { ORG, stepAt } from '../../support/cloud/google.ts';
 import { google, project } from '../../support/cloud/playbooks.ts';
-import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { BOTH, database, FREE, GUARDED, grant, instance, remove, SQL, user } from '../../support/scenes/data-stores.ts';
+import { service } from '../../support/scenes/users-of-topics.ts';
 
 const secret = (tool = {}, name = `${PROJECT}/secrets/db`) =>
   google('secret', 'secretmanager.secrets.ensure', { name, replication: { automatic: {} } }, tool);
@@ -24,6 +25,21 @@ const freeDatabase = rewinding(() => openProjectWith([instance(), database(FREE)
 
 it.each(BOTH)('%s deletes released contents of a kept store', async (how) => {
   expect((await remove(await freeDatabase(), how)).deleted).toEqual(['orders']);
+});
+
+it('destroy keeps the contents of a store that the stack only found', async () => {
+  const cloud = await openProject();
+  await cloud.outOfBand('POST', `/v1/${PROJECT}/instances`, { name: 'main' }, 'sqladmin');
+  await applySteps(cloud, [instance(FREE), user()]);
+  expect(await remove(cloud, 'destroy')).toMatchObject({ code: 2, deleted: [] });
+});
+
+it('a prune keeps the grants of a released store that is still in use', async () => {
+  const name = `${PROJECT}/secrets/db`;
+  const reader = service('web', name);
+  const cloud = await openProjectWith([secret(FREE), grant(`//secretmanager.googleapis.com/${name}`), reader]);
+  expect(await remove(cloud, 'prune', reader)).toMatchObject({ code: 2, deleted: [] });
+  expect(cloud.writes.join()).not.toContain('setIamPolicy');
 });
 
 it.each([
@@ -49,6 +65,12 @@ it.each([
   ['that would take a protected disk along', [], [disk(), machine(attached(true), FREE)]],
 ])('destroy of a machine %s deletes %j', async (_, deleted, steps) => {
   expect((await remove(await openProjectWith(steps), 'destroy')).deleted).toEqual(deleted);
+});
+
+it('destroy keeps a machine that would take along a protected disk whose step is gone', async () => {
+  const cloud = await openProjectWith([disk(), machine(attached(true), FREE)]);
+  cloud.declare([machine(attached(true), FREE)]);
+  expect(await remove(cloud, 'destroy')).toMatchObject({ code: 2, deleted: [] });
 });
 
 it.each([

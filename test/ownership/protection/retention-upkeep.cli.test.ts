@@ -161,6 +161,34 @@ it('keeps the billing of a project that the stack does not own', async () => {
   expect(done.document.steps.map(({ held }) => held)).toEqual(['protected', 'needed by kept, which is kept']);
 });
 
+const billing = link('billing', { project_id: 'acme-logs', billing_account: ACCOUNT });
+
+it("destroy keeps the billing of another stack's protected bucket", async () => {
+  const cloud = await openTwoProjects([billing, topic], '');
+  await applySteps(cloud, [bucket], { stack: 'app' });
+  cloud.declare([billing, topic]);
+  expect(deletedBy((await confirmed(cloud, 'destroy', 'playbook.yaml')).done.document)).toEqual(['topic']);
+});
+
+it('a prune keeps the billing of a bucket that it excludes', async () => {
+  const cloud = await openTwoProjects([billing, bucket, topic], '');
+  cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  const { report } = await cloud.converge('--prune', '--exclude', 'google:storage:buckets:b/acme-files');
+  expect(deletedBy(report)).toEqual(['topic']);
+});
+
+it('destroy keeps the budget of a project that the stack only found', async () => {
+  const budget = google('budget', 'billingbudgets.budgets.ensure', {
+    parent: ACCOUNT,
+    displayName: 'Logs',
+    budgetFilter: { projects: [PROJECT] },
+    amount: { lastPeriodAmount: {} },
+  });
+  const logs = project('logs', { project_id: 'acme-logs', parent: ORG }, { protect: false });
+  const cloud = await openTwoProjects([logs, budget, topic]);
+  expect(deletedBy((await confirmed(cloud, 'destroy', 'playbook.yaml')).done.document)).toEqual(['topic']);
+});
+
 it("keeps the billing and APIs of a project that another stack's perimeter holds", async () => {
   const cloud = await openCloudInside();
   const inShop = { project_id: 'acme-shop' };

@@ -152,6 +152,22 @@ it('a destroy keeps the tag value of a binding that stays with its protected fol
   expectExit(done, 2);
 });
 
+it("a destroy sends no delete for the tag value of another stack's binding", async () => {
+  const cloud = await openProject();
+  const tags = [
+    ensure('key', 'tagKeys', { parent: ORG, shortName: 'tier' }),
+    ensure('value', 'tagValues', { parent: '{{ steps.key.resource.name }}', shortName: 'a' }),
+  ];
+  await applySteps(cloud, tags);
+  const [tagValue] = cloud.readText('.infra/eventlog.jsonl').match(/tagValues\/\d+/) ?? [];
+  const parent = `//cloudresourcemanager.googleapis.com/${ORG}`;
+  await applySteps(cloud, [ensure('binding', 'tagBindings', { parent, tagValue })], { stack: 'app' });
+  cloud.declare(tags);
+  cloud.resetRequests();
+  expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 2);
+  expect(cloud.writes).toEqual([]);
+});
+
 it('a destroy keeps the tag value of a binding that has left the playbook', async () => {
   const cloud = await openProject();
   const tags = [

@@ -156,6 +156,13 @@ test('keeps a resource whose protection is declared but not yet applied', async 
   expect(at(plan, 'a')).toMatchObject({ change: 'delete', held: 'protected' });
 });
 
+test('keeps the contents of a container whose protection is declared but not yet applied', async () => {
+  const house = new House();
+  await house.applied(playbookOf([TOP, INNER]));
+  await house.applied(playbookOf([box('top', {}, { protect: true }), INNER]), DESTROY);
+  expect([...house.cloud.grants]).toEqual([grantUrn('top')]);
+});
+
 test('a container kept for one resource keeps its other contents, except those with protect: false', async () => {
   const house = new House();
   const other = grant('other', { box: 'top', member: 'user:b' });

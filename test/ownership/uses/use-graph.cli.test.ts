@@ -6,8 +6,8 @@ import { Ownership } from '../../../src/ownership/identity/resource-index.ts';
 import { useGraph } from '../../../src/ownership/uses/use-graph.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { fact } from '../../core/support/facts.ts';
-import { expectExit, stepAt } from '../../support/cloud/google.ts';
-import { google, grant } from '../../support/cloud/playbooks.ts';
+import { expectExit, ORG, stepAt } from '../../support/cloud/google.ts';
+import { google, grant, project } from '../../support/cloud/playbooks.ts';
 import { applySteps, destroyAll, openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import {
   account,
@@ -60,6 +60,86 @@ it("keeps from a destroy what another stack's protected resource uses through an
   expectExit(destroyed, 2);
   expect(deletes(cloud)).toEqual(['spare']);
   expect(destroyed.stdout).toMatch(/still use it: \S+services\/toy \(stack app\)/);
+});
+
+it("destroy --prune keeps a removed step's resource that another stack uses", async () => {
+  const cloud = await openProjectWith([topic('used'), topic('spare')]);
+  await applySteps(cloud, [service('web', `${PROJECT}/topics/used`)], { stack: 'app' });
+  declareAfresh(cloud, [topic('spare')]);
+  await destroyAll(cloud, '--prune');
+  expect(deletes(cloud)).toEqual(['spare']);
+});
+
+it("destroy keeps what the contents of another stack's protected container use", async () => {
+  const base = [topic('used'), topic('spare')];
+  const cloud = await openProjectWith(base);
+  const name = `${PROJECT}/locations/europe-west1/namespaces/n`;
+  const inner = { name: `${name}/services/s`, annotations: { topic: `${PROJECT}/topics/used` } };
+  const directory = [
+    google('space', 'servicedirectory.namespaces.ensure', { name }, { protect: true }),
+    google('api', 'servicedirectory.namespaces.services.ensure', inner),
+  ];
+  await applySteps(cloud, directory, { stack: 'app' });
+  declareAfresh(cloud, base);
+  await destroyAll(cloud);
+  expect(deletes(cloud)).toEqual(['spare']);
+});
+
+it("destroy keeps what a declared, protected service mentions, also if it is another stack's", async () => {
+  const ours = service('ours', `${PROJECT}/topics/first`, { protect: true });
+  const theirs = service('theirs', `${PROJECT}/topics/second`, { protect: true });
+  const base = [topic('first'), topic('second'), topic('spare'), ours];
+  const cloud = await openProjectWith(base);
+  await applySteps(cloud, [theirs], { stack: 'app' });
+  declareAfresh(cloud, [...base, theirs]);
+  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]);
+  expect(deletes(cloud)).toEqual(['spare']);
+});
+
+it('destroy keeps the account of a preview that a protected service calls', async () => {
+  const base = [account('runner'), topic('spare')];
+  const cloud = await openProjectWith(base);
+  cloud.writeText('infra.yaml', 'stacks: { prod: {}, app: {}, "pr-*": { ephemeral: true } }\n');
+  declareAfresh(cloud, [service('back', '', {}, { serviceAccount: emailOf('runner') })], 'pr-1');
+  await cloud.applied('--stack', 'pr-1');
+  await applySteps(cloud, [service('front', serviceName('back'), { protect: true })], { stack: 'app' });
+  declareAfresh(cloud, base);
+  await destroyAll(cloud);
+  expect(deletes(cloud)).toEqual(['spare']);
+});
+
+it("keeps the role of an account that stays for another stack's service, in a project of its own stack", async () => {
+  const logs = project('logs', { project_id: 'acme-logs', parent: ORG }, { protect: false });
+  const member = `serviceAccount:${emailOf('runner')}`;
+  const role = grant('role', { project_id: 'acme-logs', role: 'roles/viewer', member });
+  const cloud = await openProjectWith([logs, account('runner'), role]);
+  await applySteps(cloud, [service('web', '', {}, { serviceAccount: emailOf('runner') })], { stack: 'app' });
+  declareAfresh(cloud, [logs]);
+  expectExit(await cloud.converge('--prune'), 2);
+  expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([member]);
+});
+
+it("destroy keeps the role of a service that it leaves behind in another stack's project", async () => {
+  const logs = project('logs', { project_id: 'acme-logs', parent: ORG }, { protect: false });
+  const cloud = await openProjectWith([logs, account('runner')], { stack: 'base' });
+  const member = `serviceAccount:${emailOf('runner')}`;
+  const base = [grant('role', { project_id: 'acme-logs', role: 'roles/viewer', member }), topic('spare')];
+  await applySteps(cloud, [...base, service('web', '', {}, { serviceAccount: emailOf('runner') })]);
+  declareAfresh(cloud, base);
+  await destroyAll(cloud);
+  expect(deletes(cloud)).toEqual(['spare']);
+  expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([member]);
+});
+
+it('destroy keeps a grant whose result is in a service that it leaves behind', async () => {
+  const member = 'user:ann@acme.example';
+  const base = [grant('role', { project_id: 'acme-logs', role: 'roles/viewer', member }), topic('spare')];
+  const cloud = await openProjectWith([...base, service('web', '{{ steps.role.resource.member }}')]);
+  declareAfresh(cloud, base);
+  await destroyAll(cloud);
+  expect(deletes(cloud)).toEqual(['spare']);
+  expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([member]);
 });
 
 it.each([[{}], [{ authoritative: 'roles' }]])(

@@ -85,17 +85,18 @@ const BY_TEXT = {
 };
 
 test.each([
-  ['a field that names it', SUBSCRIPTION],
-  ['a value that came from it', BY_TEXT],
-])('--prune keeps a resource that another stack uses by %s', async (_, step) => {
+  ['a field that names it', SUBSCRIPTION, 'app'],
+  ['a value that came from it', BY_TEXT, 'app'],
+  ["a preview's value that came from it", BY_TEXT, 'pr-7'],
+])('--prune keeps a resource that another stack uses by %s', async (_, step, user) => {
   const stacks = await openNeeds('base');
   stacks.writeWorkflow([step]);
-  await stacks.confirmFlat('apply --stack app');
+  await stacks.confirmFlat(`apply --stack ${user}`);
   writeBase(stacks, { team: 'blue' }, [topicNamed('other', 'other')]);
   await stacks.confirmFlat('apply --stack base --prune', 2);
   expect(stacks.cloud.writes.join()).not.toContain('DELETE');
 
-  await stacks.confirmFlat('destroy --stack app');
+  await stacks.confirmFlat(`destroy --stack ${user}`);
   await stacks.confirmFlat('apply --stack base --prune');
   expect(stacks.cloud.writes).toContain('DELETE /v1/projects/acme-dev/topics/events');
 });
