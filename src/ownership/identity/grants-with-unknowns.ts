@@ -92,7 +92,7 @@ export function mayDeclareMember({ catalogue, spec, desired }: LateGrant, { memb
 
 /**
  * An owned resource as a grant in an IAM policy, to compare with a step. Null if it is no grant, or if its URN does not
- * follow from its resource, role and member: on Yandex Cloud, the URN comes from the step's name.
+ * follow from its resource, role and member: some providers derive it from the step's name.
  */
 export function grantOfClaim(ownership: Ownership, claim: Owned): Described | null {
   const access = soleAccessOf(ownership, claim);
