@@ -20,12 +20,12 @@ const grantWrites = ({ writes }: YcCloud) =>
 async function openStacks(step: string) {
   const cloud = await openYcCloudInside();
   cloud.writeText('infra.yaml', CONFIG);
-  const declare = (stack: string, ...steps: string[]) => cloud.writeText(`${stack}.yaml`, playbook(stack, ...steps));
-  declare('cart', step);
-  declare('pay');
+  const declareIn = (stack: string, ...steps: string[]) => cloud.writeText(`${stack}.yaml`, playbook(stack, ...steps));
+  declareIn('cart', step);
+  declareIn('pay');
   await cloud.confirm('apply --all');
   const planOf = async (line: string) => (await cloud.run(line.split(' '))).stdout.replace(/\s+/g, ' ');
-  return { cloud, declare, planOf };
+  return { cloud, declareIn, planOf };
 }
 
 describe('a grant whose role is edited', () => {
@@ -33,13 +33,13 @@ describe('a grant whose role is edited', () => {
     ['declares', false],
     ['has applied', true],
   ])('is not replaced if another stack %s the old role, and the hint keeps both', async (_, isApplied) => {
-    const { cloud, declare, planOf } = await openStacks(grant('viewer'));
-    declare('pay', grant('viewer'));
+    const { cloud, declareIn, planOf } = await openStacks(grant('viewer'));
+    declareIn('pay', grant('viewer'));
     if (isApplied) await cloud.confirm('apply --stack pay');
-    declare('cart', grant('auditor', REPLACE));
+    declareIn('cart', grant('auditor', REPLACE));
     for (const stacks of ['--stack cart', '--all'])
       expect(await planOf(`plan ${stacks}`)).toMatch(/must stay: \w+ by stack "pay".*1 blocked.*logical_id/);
-    declare('cart', grant('auditor', 'logical_id: second, '));
+    declareIn('cart', grant('auditor', 'logical_id: second, '));
     cloud.resetRequests();
     await cloud.confirm('apply --stack cart --prune');
     await cloud.confirm('apply --stack pay --prune');
@@ -48,8 +48,8 @@ describe('a grant whose role is edited', () => {
   });
 
   test('is not replaced if another step of its stack declares the old role', async () => {
-    const { declare, planOf } = await openStacks(grant('viewer'));
-    declare('cart', grant('auditor', REPLACE), grant('viewer', '', 'kept'));
+    const { declareIn, planOf } = await openStacks(grant('viewer'));
+    declareIn('cart', grant('auditor', REPLACE), grant('viewer', '', 'kept'));
     expect(await planOf('plan --stack cart')).toMatch(/NOT_REPLACEABLE.*step kept/);
   });
 
@@ -57,7 +57,7 @@ describe('a grant whose role is edited', () => {
     ['viewer', 5, []],
     ['vpc.user', 0, ['remove', 'add']],
   ])('in a late job, once the tip declares %s', async (role, code, writes) => {
-    const { cloud, declare } = await openStacks(grant('viewer'));
+    const { cloud, declareIn } = await openStacks(grant('viewer'));
     const forge = await new FakeForge('github').start();
     const checkOut = (folder: string) => {
       for (const file of ['infra.yaml', 'cart.yaml', 'pay.yaml'])
@@ -66,7 +66,7 @@ describe('a grant whose role is edited', () => {
     const ci = (line: string, event: CiEvent) =>
       cloud.run(['ci', ...line.split(' ')], { ...forge.variables(event), GITHUB_TOKEN: FORGE_TOKEN });
     checkOut('.base');
-    declare('cart', grant('auditor', REPLACE));
+    declareIn('cart', grant('auditor', REPLACE));
     checkOut('.latest');
     cloud.writeText('.latest/pay.yaml', playbook('pay', grant(role)));
     const pull = forge.open();
@@ -79,18 +79,18 @@ describe('a grant whose role is edited', () => {
   });
 
   test('is replaced if the others declare other roles', async () => {
-    const { declare, planOf } = await openStacks(grant('viewer'));
-    declare('pay', grant('vpc.user'));
-    declare('cart', grant('auditor', REPLACE));
+    const { declareIn, planOf } = await openStacks(grant('viewer'));
+    declareIn('pay', grant('vpc.user'));
+    declareIn('cart', grant('auditor', REPLACE));
     expect(await planOf('plan --all')).toContain('1 to replace');
   });
 });
 
 test('a resource is not replaced under a new name while another stack declares the old name', async () => {
   const network = (name: string) => `  - { step: net, action: yandex.vpc.network.ensure, input: { name: ${name} } }`;
-  const { declare, planOf } = await openStacks(network('old'));
-  declare('pay', network('old'));
+  const { declareIn, planOf } = await openStacks(network('old'));
+  declareIn('pay', network('old'));
   expect(await planOf('plan --stack cart --replace net')).toContain('1 to replace');
-  declare('cart', network('new'));
+  declareIn('cart', network('new'));
   expect(await planOf('plan --stack cart --replace net')).toMatch(/NOT_REPLACEABLE.*stack "?pay/);
 });
