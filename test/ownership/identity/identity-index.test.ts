@@ -63,6 +63,14 @@ it.each([1, 2, 3, 4, 5])('ownership updated fact by fact matches a fresh index (
   }
 });
 
+it("only a project's newest number is an alias of its id", () => {
+  const ownership = empty()
+    .advance(factOf('acme-b', { resource_id: 'projects/2' }))
+    .advance(factOf('acme-b', { resource_id: 'projects/3' }));
+  const isAlias = (number: string) => ownership.keyOf(service(number).urn) === ownership.keyOf(service('acme-b').urn);
+  expect(['2', '3'].filter(isAlias)).toEqual(['3']);
+});
+
 it('a new fact indexes only its own resource', () => {
   const indexed: string[] = [];
   const canonicalUrn = (urn: string) => {

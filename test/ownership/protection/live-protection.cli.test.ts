@@ -15,6 +15,23 @@ it.each(BOTH)('%s respects deletion protection that was turned on by hand', asyn
   expect(stdout).toMatch(/turn settings.deletionProtectionEnabled off|Enabled off and protect: false, apply/);
 });
 
+it("keeps a machine whose disk's auto-delete was turned on by hand", async () => {
+  const name = 'projects/acme-logs/zones/europe-west1-b/instances/app';
+  const network = 'projects/acme-logs/global/networks/main';
+  const initializeParams = { sourceImage: 'projects/debian-cloud/global/images/family/debian-12' };
+  const cloud = await openProjectWith([
+    google('net', 'compute.networks.ensure', { name: network }),
+    google('app', 'compute.instances.ensure', {
+      name,
+      machineType: 'zones/europe-west1-b/machineTypes/e2-small',
+      disks: [{ boot: true, deviceName: 'os', autoDelete: false, initializeParams }],
+      networkInterfaces: [{ network }],
+    }),
+  ]);
+  await cloud.outOfBand('POST', `/compute/v1/${name}/setDiskAutoDelete?deviceName=os&autoDelete=true`, {}, 'compute');
+  expect(await remove(cloud, 'prune')).toMatchObject({ code: 2, deleted: [] });
+});
+
 it('leaves a guarded store and its contents out of a clean-up', async () => {
   const cloud = await openProjectWith([instance(FREE), user(), topic('old')]);
   await byHand(cloud, 'PATCH', SQL, GUARDED);

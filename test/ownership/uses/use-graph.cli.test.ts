@@ -178,6 +178,17 @@ it('keeps what the live value of a left-out step names, if the run has read it',
   expect(stepAt(plan, topicUrn('old')).diagnostics[0]?.hint).toContain('declare it with an empty value');
 });
 
+it('destroy keeps a reserved address whose number a protected service of another stack has', async () => {
+  const name = `${PROJECT}/regions/europe-west1/addresses/ip`;
+  const base = [google('ip', 'compute.addresses.ensure', { name }, { protect: false }), topic('spare')];
+  const cloud = await openProjectWith(base);
+  const { address } = Object(await cloud.outOfBand('GET', `/compute/v1/${name}`, undefined, 'compute'));
+  await applySteps(cloud, [service('web', address, { protect: true })], { stack: 'app' });
+  declareAfresh(cloud, base);
+  await destroyAll(cloud);
+  expect(deletes(cloud)).toEqual(['spare']);
+});
+
 it("keeps a reserved address that is in another kind's field `address`", async () => {
   const cloud = await openProject();
   const name = `${PROJECT}/regions/europe-west1/addresses/ip`;

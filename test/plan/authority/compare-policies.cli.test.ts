@@ -179,6 +179,19 @@ describe('a bucket', () => {
     expect(removals(await cloud.plan())).toEqual([]);
   });
 
+  test('is not for an ephemeral stack that has adopted it', async () => {
+    const cloud = await emptyProject();
+    cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
+    await cloud.outOfBand('POST', '/storage/v1/b?project=acme-logs', { name: 'acme-audit' }, 'storage');
+    await setBucketPolicy(cloud, 'acme-audit', [['roles/storage.objectViewer', EVE]]);
+    const adopted = google('bucket', 'storage.buckets.ensure', { name: 'acme-audit', project: 'acme-logs' });
+    cloud.write({ steps: [adopted] });
+    const adopt = ['adopt', 'playbook.yaml', '--stack', 'pr-1', '--format', 'json'];
+    expectExit(await cloud.run([...adopt, '--confirm', JSON.parse((await cloud.run(adopt)).stdout).digest]), 0);
+    cloud.write({ steps: [adopted, onBucket] });
+    expect(removals(await cloud.plan('--stack', 'pr-1'))).toEqual([]);
+  });
+
   test('is for an ephemeral stack only if that stack created it', async () => {
     const cloud = await emptyProject();
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');

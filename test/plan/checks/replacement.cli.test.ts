@@ -29,6 +29,13 @@ describe('a replacement is blocked', () => {
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'subscriptions/all');
   });
 
+  it("by a declared user that can't be read", async () => {
+    const cloud = await withTopic();
+    cloud.declare([topic(), subscription]);
+    cloud.deny('/subscriptions/all');
+    await expectBlocked(cloud, 'NOT_REPLACEABLE', 'subscriptions/all');
+  });
+
   it('unless the stack made it', async () => {
     const cloud = await openProject();
     await cloud.outOfBand('PUT', `/v1/${TOPIC}`, {});

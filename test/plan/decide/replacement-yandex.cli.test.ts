@@ -37,6 +37,16 @@ it('advises a logical_id for the successor of a resource in use, because a new n
   expect(stepAt((await cloud.plan()).plan, 'net').change).toBe('create');
 });
 
+it('replaces no resource that its step names by resource_id', async () => {
+  const cloud = await openConverged([NET]);
+  const [id] = Object.keys(cloud.fake.state().resources.network);
+  declareWorkflow(cloud, [{ ...NET, tool: { ...Object(NET['tool']), resource_id: id } }]);
+  expect(stepAt((await cloud.plan('--replace', 'net')).plan, 'net')).toMatchObject({
+    change: 'blocked',
+    diagnostics: [{ code: 'NOT_REPLACEABLE' }],
+  });
+});
+
 it('offers --replace for a fixed field', async () => {
   const cloud = await openConverged([ensure('boot', 'compute.disk', { ...DISK, size_gib: 30 })]);
   declareWorkflow(cloud, [ensure('boot', 'compute.disk', DISK)]);

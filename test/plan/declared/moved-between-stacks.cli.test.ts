@@ -289,3 +289,14 @@ test('a resource is offered to the lasting stack that declares it, and not to a 
   await stacks.confirmFlat('apply --stack new');
   expect((await stacks.cloud.json('log owned --stack new')).owned).toHaveLength(1);
 });
+
+test("a preview's resource is not offered to the lasting stack that declares it", async () => {
+  const stacks = await afterMoving();
+  stacks.cloud.writeText(
+    'infra.yaml',
+    stacks.cloud.readText('infra.yaml').replace('old: {', 'old: { ephemeral: true,'),
+  );
+  const { digest } = await stacks.cloud.json('plan --stack old --prune');
+  expect((await stacks.runFlat(`apply --stack old --prune --confirm ${digest}`)).code).toBe(2);
+  expect(stacks.cloud.readText('.infra/eventlog.jsonl')).not.toContain('offered_to');
+});

@@ -219,3 +219,17 @@ it('keeps a resource that the condition of a declared grant names', async () => 
   declareAfresh(cloud, viewer);
   expect(deletedBy(await cloud.plan('--prune'))).toEqual(['old']);
 });
+
+it('keeps a database whose IP address a service has until its held update', async () => {
+  const name = `${PROJECT}/instances/main`;
+  const main = google('main', 'sqladmin.instances.ensure', { name }, { protect: false });
+  const app = (host: string, tool = {}) => {
+    const containers = [{ image: 'shop/app', env: [{ name: 'DB_HOST', value: host }] }];
+    return google('app', 'run.services.ensure', { name: SERVICE, template: { containers } }, tool);
+  };
+  const cloud = await openProjectWith([main]);
+  const { ipAddresses } = Object(await cloud.outOfBand('GET', `/v1/${name}`, undefined, 'sqladmin'));
+  await applySteps(cloud, [main, app(ipAddresses[0].ipAddress)]);
+  declareAfresh(cloud, app('db.example', { dry_run: true }));
+  expect(deletedBy(await cloud.plan('--prune'))).toEqual([]);
+});

@@ -35,6 +35,7 @@ it('offers that entry', async () => {
 
 it.each([
   ["the instance's step is gone", [], []],
+  ["the instance's step deletes it", [], [google('main', 'sqladmin.instances.delete', { name: SQL })]],
   ["the instance's step has protect: true", [], [kept]],
   ['the instance has an applied protect: true', [kept], [instance()]],
   ['it has an applied protect: true itself', [instance(), database({ protect: true })], [instance()]],
@@ -59,6 +60,22 @@ it('keeps it if its project has protect: true', async () => {
 
 it("keeps it if the instance's step is gone, and --target leaves the instance out", async () => {
   expect(await sentWithEntry(await applied(), [], 'apply', '--target', ORDERS)).toEqual([]);
+});
+
+it("keeps it if the instance's step in another playbook has protect: true", async () => {
+  const cloud = await applied();
+  cloud.write({ name: 'team', defaults: { stack: 'prod' }, steps: [kept] }, 'team.yaml');
+  cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, team.yaml]\n');
+  expect(await sentWithEntry(cloud, [instance()])).not.toContain('orders');
+});
+
+it('frees no user of the instance', async () => {
+  const cloud = await applied();
+  await applySteps(cloud, [instance(), google('app', 'sqladmin.instances.users.ensure', { name: `${SQL}/users/app` })]);
+  declareOrNothing(cloud, [instance(), database(), other('reports')]);
+  const entry = `google:sqladmin:instances.users:${SQL}/users/app`;
+  cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}unprotect: ["${entry}"]\n`);
+  expect((await confirmRemoval(cloud, 'apply', 'playbook.yaml', '--prune')).sent).toEqual([]);
 });
 
 it('keeps it in destroy', async () => {

@@ -24,6 +24,16 @@ it('holds all removals in the plan while a step is blocked, until that step only
   expect(deletes(cloud)).toEqual(['older', 'old']);
 });
 
+it('takes a dataset with an access list for no revocation, and keeps it while a step is blocked', async () => {
+  const cloud = await openProject();
+  const input = { name: `${PROJECT}/datasets/sales`, access: [{ role: 'OWNER', userByEmail: 'ann@acme.example' }] };
+  await applySteps(cloud, [google('sales', 'bigquery.datasets.ensure', input, { protect: false }), topic('broken')]);
+  cloud.deny('/topics/broken');
+  declareAfresh(cloud, [topic('broken')]);
+  await cloud.converge('--prune');
+  expect(cloud.writes).toEqual([]);
+});
+
 it('sends a delete first only if the step that depends on it writes', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [topic('first'), topic('last'), topic('same')]);

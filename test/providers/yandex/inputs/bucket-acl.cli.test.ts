@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { expectExit } from '../../../support/cloud/google.ts';
+import { expectExit, stepAt } from '../../../support/cloud/google.ts';
 import { FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
 import {
   aclOf,
@@ -296,6 +296,14 @@ describe('the account', () => {
     expect(await textOf(cloud, 'plan', '--replace', 'saver')).not.toMatch(/warning|error/);
     await settled(cloud, '--replace', 'saver');
     expect(aclOf(cloud)).toEqual(OF_SAVER);
+  });
+
+  test("is not replaced while the bucket's step would not grant its successor", async () => {
+    const cloud = await openServices(withBucket(WRITABLE));
+    for (const keys of [{ reconcile: 'adopt' }, { dry_run: true }]) {
+      declareServices(cloud, withBucket(WRITABLE, {}, keys));
+      expect(stepAt((await cloud.plan('--replace', 'saver')).plan, 'saver').change).toBe('blocked');
+    }
   });
 
   test('is neither replaced unseen nor pruned while an entry has its bare id', async () => {

@@ -156,6 +156,18 @@ it('puts a replaced machine back into the groups that declare it, in the same ap
   expect((await cloud.plan('--replace', 'a', '--target', 'a')).stdout).toContain('NOT_REPLACEABLE');
 });
 
+it('replaces no machine whose group would not take it back in this plan', async () => {
+  const cloud = await openProject();
+  const front = (tool = {}) =>
+    google('front', 'compute.instanceGroups.ensure', { name: GROUP, instances: [nameOf('a')] }, tool);
+  const machines = MACHINES.slice(0, 2);
+  await applySteps(cloud, [...machines, front()]);
+  for (const tool of [{ reconcile: 'adopt' }, { dry_run: true }]) {
+    cloud.declare([...machines, front(tool)]);
+    expect(stepAt((await cloud.plan('--replace', 'a')).plan, 'a').change).toBe('blocked');
+  }
+});
+
 it("follows a replaced machine's results, and lets one apply take a machine out and prune it", async () => {
   const cloud = await openProject();
   const groups = (id: string) => [

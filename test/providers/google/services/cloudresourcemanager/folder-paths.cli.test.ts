@@ -291,3 +291,12 @@ describe("a folder below another playbook's folder", () => {
     expect(await owned(cloud, 'teams')).toEqual([]);
   });
 });
+
+it('forgets neither of two folders that a path may mean', async () => {
+  const folders = ['dev', 'prod'].map((displayName, at) => ({ id: `1${at}`, displayName, parent: ORG }));
+  const cloud = await openCloudInside({ seed: { ...SEED, folders } });
+  const shops = folders.map(({ id }) => folder(`in_${id}`, { parent: `folders/${id}`, display_name: 'shop' }));
+  write(cloud, 'teams', shops);
+  await carryOut(cloud, 'apply', 'teams.yaml');
+  expectExit(await cloud.run(['forget', `${URN}${PROD}/shop`]), 5);
+});
