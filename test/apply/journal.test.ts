@@ -5,11 +5,12 @@ import { diagnostic } from '../../src/core/diagnostics.ts';
 import { hasChanges } from '../../src/core/documents/plan.ts';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
 import { foldFacts } from '../../src/core/log/fold.ts';
-import type { IntentBody, LaterRow, RowBody } from '../../src/eventlog/event-log.ts';
+import type { EventLog, IntentBody, LaterRow, RowBody, RowItem } from '../../src/eventlog/event-log.ts';
 import { Ownership } from '../../src/ownership/identity/resource-index.ts';
+import type { Prepared } from '../../src/plan/prepare/prepare.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { fact as googleFact } from '../core/support/facts.ts';
-import { at, boxFact, codesOf, digestOf, House, outcomesOf, thrownBy } from '../support/in-memory/house.ts';
+import { at, boxFact, codesOf, digestOf, House, outcomesOf, settingsOf, thrownBy } from '../support/in-memory/house.ts';
 import { box, boxUrn, grant, playbookOf, ref } from '../support/in-memory/playbooks.ts';
 
 test('the fact of a half-made resource is logged before the failure that closes its intent', async () => {
@@ -104,7 +105,7 @@ test('if the outcome cannot be written, the step is uncertain, and the next run 
   const again = await house.applied(playbook, { confirm });
   expect(outcomesOf(again)).toEqual({ a: 'noop' });
   expect(house.cloud.written).toEqual([boxUrn('a')]);
-  expect(house.log.outcomes).toMatchObject([{ intent_sequence: 1, status: 'done' }]);
+  expect(house.log.outcomes).toMatchObject([{ intent_sequence: 1, status: 'done', code: null }]);
   expect(house.log.facts).toMatchObject([{ outcome: 'changed', origin: 'created', digest: confirm, step: 'a' }]);
   expect(hasChanges((await house.plan(playbook)).plan)).toBe(false);
 });
@@ -200,4 +201,60 @@ test.each([
   const release = { verb: 'delete', outcome: 'absent', forgotten: true } as const;
   const races = racesAfter([boxFact('a')], boxFact('a', { ...release, stack: 'prod' }));
   expect(races.whyNotRecorded(boxFact('a', { ...release, ...keys }))?.code).toBe(code);
+});
+
+/** Between a run's read of the log and each of its appends, other runs append `later`. */
+function appendMeanwhile({ log }: { readonly log: EventLog }, later: readonly RowItem[], targets: string[] = []) {
+  const [read, append] = [log.read.bind(log), log.append.bind(log)];
+  log.read = (target, follower) => {
+    log.append = (context, rows) => {
+      for (const [index, item] of later.entries()) follower?.({ sequence: 99, target: targets[index] ?? target, item });
+      return append(context, rows);
+    };
+    return read(target);
+  };
+}
+
+const ofProd = (name: string, fields: Partial<ProviderFact> = {}): RowItem => ({
+  kind: 'fact',
+  fact: boxFact(name, { stack: 'prod', ...fields }),
+});
+
+test('a run claims nothing that another has deleted since the plan, and shares what that one has claimed', async () => {
+  const house = new House();
+  const names = ['deleted', 'claimed', 'emulated'];
+  for (const name of names) house.cloud.addBox(name);
+  const later = [ofProd('deleted', { verb: 'delete', outcome: 'deleted' }), ofProd('claimed'), ofProd('emulated')];
+  appendMeanwhile(house, later, ['cloud', 'cloud', 'emulator']);
+  const report = await house.applied(playbookOf(names.map((name) => box(name))));
+  expect(outcomesOf(report)).toEqual({ deleted: 'refused', claimed: 'noop', emulated: 'noop' });
+  const sharing = Object.fromEntries(house.log.facts.map(({ step, shared }) => [step, shared === true]));
+  expect(sharing).toEqual({ claimed: true, emulated: false });
+});
+
+test('an interrupted write that another run has just closed is not settled a second time', async () => {
+  const house = new House();
+  const playbook = playbookOf([box('a')]);
+  house.cloud.mishap(boxUrn('a'), { kind: 'lose', applied: true });
+  await house.applied(playbook);
+  const closed = { type: 'provider.outcome', intent_sequence: 1, status: 'abandoned' } as const;
+  appendMeanwhile(house, [{ kind: 'outcome', outcome: { ...closed, code: null, operation_name: null } }]);
+  await house.apply(playbook, { confirm: 'a'.repeat(64) });
+  expect(house.log.rows.map(({ type }) => type)).toEqual(['provider.intent', 'provider.outcome']);
+});
+
+test("a run is refused a delete that takes another stack's new claim along, and outputs that need a destroyed stack", async () => {
+  const house = new House();
+  const outputs = { type: 'stack.outputs', outputs: {}, resources: {}, secrets: [], digest: null } as const;
+  appendMeanwhile(house, [ofProd('disk'), { kind: 'stack', row: { ...outputs, stack: 'base', destroyed: true } }]);
+  const ports = house.ports();
+  const journal = new Journal(ports, { target: 'cloud', settings: settingsOf(), digest: null });
+  const log = await journal.read();
+  const prepared = { verb: 'apply', playbook: { dependants: [{ stack: 'app', needs: ['base'] }] } };
+  journal.watch(log, new Ownership(ports.catalogues, log.model), prepared as unknown as Prepared);
+  const fact = boxFact('machine', { verb: 'delete', outcome: 'deleted' });
+  const intent = { address: 'machine', operation: 'delete', nonce: '1', fact, alsoDeletes: [boxUrn('disk')] } as const;
+  await thrownBy(journal.intend([intent]), 'STALE');
+  await thrownBy(journal.recordStacks([{ ...outputs, stack: 'app' }]), 'STALE');
+  expect(house.log.rows).toEqual([]);
 });

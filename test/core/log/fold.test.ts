@@ -3,12 +3,17 @@ import { expect, test } from 'vitest';
 import { type ProviderFact, UNSCOPED } from '../../../src/core/log/facts.ts';
 import {
   altersFold,
+  baselineAsCreated,
   foldFacts,
+  formerPlaybooksOf,
   forStack,
+  isMade,
   originOf,
+  recordedProtection,
   stackName,
   stacksOf,
   startFold,
+  wasTakenOver,
 } from '../../../src/core/log/fold.ts';
 import { fact, facts } from '../support/facts.ts';
 
@@ -23,6 +28,7 @@ test.each<[string, Partial<ProviderFact>, boolean]>([
   ['an outcome that does not fit its verb', { verb: 'adopt', outcome: 'changed' }, false],
 ])('%s owns: %s', (_, fields, owns) => {
   expect(foldFacts([fact('a', fields)]).owned.has(fact('a').urn)).toBe(owns);
+  expect(foldFacts([fact('a'), fact('a', fields)]).owned.size).toBe(1);
 });
 
 test('the last writer wins, with the last desired', () => {
@@ -45,6 +51,12 @@ test.each(['deleted', 'absent'] as const)(
     expect([after.owned.size, after.tombstones.get(fact('a').urn)]).toEqual([0, end]);
     const again = foldFacts([fact('a'), end, fact('a')]);
     expect([again.owned.size, again.tombstones.size]).toEqual([1, 0]);
+    const unfitting = [
+      fact('a', { outcome }),
+      fact('a', { verb: 'delete' }),
+      fact('b', { verb: 'delete', outcome: 'adopted' }),
+    ];
+    expect([...foldFacts([fact('a'), ...unfitting]).owned.keys()]).toEqual([end.urn]);
   },
 );
 
@@ -93,6 +105,7 @@ test('ids, origin and credential stay when a later fact does not name them, and 
   const full = fact('a', { resource_id: 'projects/1', origin: 'created', credential: 'admin' });
   const kept = foldFacts([full, fact('a')]).owned.get(full.urn);
   expect(kept).toMatchObject({ resourceId: 'projects/1', origin: 'created', credential: 'admin' });
+  expect(kept?.hasOwnRelease).toBeUndefined();
   const anew = foldFacts([full, fact('a', gone), fact('a')]).owned.get(full.urn);
   expect(anew).toMatchObject({ resourceId: null, origin: null, credential: null });
 });
@@ -111,6 +124,9 @@ test('a resource first recorded as unchanged, without an origin, counts as found
   expect(origins(seen, fact('a', { verb: 'adopt', outcome: 'adopted' }))).toBe(null);
   expect(origins(fact('a'), fact('a', gone), seen)).toBe('found');
   expect(origins(fact('a', { origin: 'created' }), seen)).toBe('created');
+  expect(wasTakenOver({ origin: 'adopted', began: 'said' })).toBe(true);
+  const { owned } = foldFacts([{ ...seen, memory: { baseline: { port: 22 } } }]);
+  expect([...owned.values()].map(baselineAsCreated)).toEqual([null]);
 });
 
 test('the newest protect value wins, also after deletion', () => {
@@ -126,6 +142,8 @@ test('a resource under its new URN is as protected as under the old one', () => 
   ];
   expect(foldFacts([fact('a', { protect: true }), ...renamed]).protection.get(fact('b').urn)).toBe(true);
   expect(foldFacts(renamed).protection.has(fact('b').urn)).toBe(false);
+  const shared = renamed.map((item) => (item.verb === 'ensure' ? { ...item, shared: true } : item));
+  expect(foldFacts([fact('a', { protect: true }), ...shared]).protection.get(fact('b').urn)).toBe(true);
 });
 
 test('a take-over moves a resource from one stack to the other; forgetting what another stack owns ends nothing', () => {
@@ -139,6 +157,8 @@ test('a take-over moves a resource from one stack to the other; forgetting what 
   const kept = foldFacts([fact('a'), fact('a', { ...forgotten, stack: 'test' })]);
   expect(kept.owned.get(fact('a').urn)?.stack).toBe('prod');
   expect(altersFold(kept, fact('a', { ...forgotten, stack: 'test' }))).toBe(false);
+  expect(altersFold(kept, fact('a', { ...forgotten, shared: true }))).toBe(true);
+  expect(altersFold(foldFacts([fact('a', { offered_to: 'test' })]), fact('a'))).toBe(true);
 });
 
 test.each<[string, Partial<ProviderFact>, boolean]>([
@@ -177,4 +197,37 @@ test('an unfinished fold shows its state so far', () => {
   expect(fold.model.owned.size).toBe(1);
   expect(fold.model.owned.has('urn of nothing')).toBe(false);
   expect([stackName(null), stackName('prod')]).toEqual([UNSCOPED, 'prod']);
+});
+
+test('a shared resource keeps who made it, who has left it, and its protection until every stack lifts that', () => {
+  const { urn } = fact('a');
+  const { add, model } = startFold();
+  const after = (stack: string, fields: Partial<ProviderFact> = {}) => {
+    add(fact('a', { stack, shared: true, origin: 'found', ...fields }));
+    const [entry] = forStack(model, 'prod').owned.values();
+    return { ...entry, ...entry?.sharing, isMade: entry && isMade(entry), protect: model.protection.get(urn) };
+  };
+  const leaves = { verb: 'delete', outcome: 'absent', forgotten: true } as const;
+  add(fact('a', { origin: 'created', resource_id: 'projects/1' }));
+  expect(after('dev')).toMatchObject({ protect: undefined, resourceId: 'projects/1', isMade: true });
+  const lifted = after('prod', { protect: false, ephemeral: true });
+  expect(lifted).toMatchObject({ protect: undefined, origin: 'created', isEphemeral: undefined });
+  expect(recordedProtection(model, urn)).toBe(false);
+  expect(after('dev', { protect: false }).protect).toBe(false);
+  expect(after('dev').protect).toBe(false);
+  expect(after('test').protect).toBeUndefined();
+  after('test', leaves);
+  expect(after('dev').former).toEqual(['test']);
+  after('dev', leaves);
+  after('test', { origin: 'created', remade: true });
+  expect(after('test', leaves)).toMatchObject({ isMade: false, former: ['dev', 'test'] });
+});
+
+test('a claim remembers every other playbook that has recorded it, and so may still declare its resource', () => {
+  const from = (playbook: string) => fact('a', { playbook });
+  const model = foldFacts([fact('a'), ...['web', 'org', 'app', 'web', 'web'].map(from)]);
+  expect(model.owned.get(fact('a').urn)).toMatchObject({ playbook: 'web', formerPlaybooks: ['app', 'org'] });
+  expect(altersFold(model, from('org'))).toBe(true);
+  const inLaterLog = { playbook: 'web', formerPlaybooks: ['db'] };
+  expect(formerPlaybooksOf(inLaterLog, model.owned.get(fact('a').urn))).toEqual(['app', 'db', 'org']);
 });

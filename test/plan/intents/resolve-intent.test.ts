@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import type { PresentObservation } from '../../../src/core/steps/action-spec.ts';
+import type { OperationState } from '../../../src/providers/read-records.ts';
 import { at, boxFact, codesOf, digestOf, House, outcomesOf, refusalOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, ref, shelf } from '../../support/in-memory/playbooks.ts';
+import { MemoryProvider } from '../../support/in-memory/provider.ts';
 
 const ONE = playbookOf([box('a', { title: 'T' })]);
 
@@ -65,6 +69,16 @@ test('a create that lands after its repeat was refused is not forgotten', async 
   await interrupted(house, { kind: 'lose', applied: false });
   house.cloud.mishap(boxUrn('a'), REFUSED);
   expect(outcomesOf(await house.applied(ONE))).toEqual({ a: 'failed' });
+  house.cloud.addBox('a', { title: 'T' });
+  await house.applied(ONE);
+  expect(house.log.facts).toMatchObject([{ origin: 'created' }]);
+});
+
+test('a create that lands after one repeat was lost, and the next was stale, is not forgotten', async () => {
+  const house = new House();
+  await interrupted(house, { kind: 'lose', applied: false });
+  await interrupted(house, { kind: 'lose', applied: false });
+  await interrupted(house, { kind: 'stale' });
   house.cloud.addBox('a', { title: 'T' });
   await house.applied(ONE);
   expect(house.log.facts).toMatchObject([{ origin: 'created' }]);
@@ -334,4 +348,107 @@ test('a held step is settled, but an unselected one is not', async () => {
   await house.applied(playbookOf([box('a', { title: 'U' }, { dryRun: true })]));
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
   expect(house.log.facts).toMatchObject([{ urn: boxUrn('c') }, { urn: boxUrn('a'), desired: { title: 'T' } }]);
+});
+
+type Details = Partial<PresentObservation>;
+
+/** From now on, each read of a box also shows `details`, and the cloud says that each operation is in `state`. */
+function reveal({ cloud, pool }: House, details: Details, state?: OperationState): void {
+  const provider = new MemoryProvider(cloud);
+  const openPlain = provider.openSession.bind(provider);
+  provider.openSession = () => {
+    const session = openPlain();
+    const observe = session.observe.bind(session);
+    session.observe = async (target) => {
+      const seen = await observe(target);
+      return seen.kind === 'present' ? { ...seen, ...details } : seen;
+    };
+    return session;
+  };
+  if (state !== undefined) Object.assign(provider, { recovery: { stateOf: async () => state } });
+  pool.open = async () => ({ kind: 'open', provider });
+}
+
+/** The facts of an apply that only settles the open intents, since its digest is refused. */
+async function settledFacts(house: House, playbook = ONE): Promise<readonly ProviderFact[]> {
+  const known = house.log.facts.length;
+  refusalOf(await house.apply(playbook, { confirm: 'a'.repeat(64) }));
+  return house.log.facts.slice(known);
+}
+
+const [OLD, NEW] = [{ creationMark: 'uid=1' }, { creationMark: 'uid=2' }];
+const OURS = { resource_id: 'folders/1', creation_mark: OLD.creationMark };
+const ACCEPTED = { operation: 'operations/1' };
+
+test.each<[string, Partial<ProviderFact>[], { operation?: string }, Details, string[]]>([
+  ['as found, if its operation did not make it', [], ACCEPTED, { isOfOperation: false }, ['found']],
+  ['as created, if it has replaced the one in the log', [OURS], ACCEPTED, NEW, ['created']],
+  ['not at all, if it has the UID in the log', [OURS], {}, OLD, []],
+  ['not at all, if it has the id in the log', [{ resource_id: 'folders/1' }], {}, { byName: true }, []],
+  ["not at all, if it is another stack's", [{ stack: 'prod' }], {}, {}, []],
+  ['not at all, if another stack shares it', [{ stack: 'prod' }, { shared: true }], {}, {}, []],
+  ['not at all, if it is deleted', [], {}, { softDeleted: { purgeTime: '2026-02-01T00:00:00Z' } }, []],
+])(
+  'a resource that is not as an interrupted create left it is recorded %s',
+  async (_, earlier, answer, details, origins) => {
+    const house = new House();
+    house.log.remember(...earlier.map((fields) => boxFact('a', fields)));
+    await interrupted(house, { kind: 'lose', applied: false, ...answer });
+    house.cloud.addBox('a', { id: 'folders/1', title: details.softDeleted ? 'T' : 'other' });
+    reveal(house, details);
+    expect((await settledFacts(house)).map(({ origin }) => origin)).toEqual(origins);
+  },
+);
+
+const DROP = playbookOf([dropBox('a')]);
+
+/** A house whose stack has made the box, and whose write to it was interrupted. */
+async function ownedAndInterrupted(mishap: Parameters<typeof interrupted>[1], playbook = ONE): Promise<House> {
+  const house = new House();
+  house.cloud.addBox('a', { id: OURS.resource_id });
+  house.log.remember(boxFact('a', OURS));
+  await interrupted(house, mishap, playbook);
+  return house;
+}
+
+test.each<[string, Details]>([
+  ['another id', { byName: true, id: 'folders/2' }],
+  ['another UID', { byName: true, ...NEW }],
+  ['an id that is only its name', {}],
+])('a delete that has succeeded is not sent again for a new resource with %s', async (_, details) => {
+  const house = await ownedAndInterrupted({ kind: 'pending', ...ACCEPTED }, DROP);
+  house.cloud.finishOperation(ACCEPTED.operation);
+  house.cloud.addBox('a', { id: OURS.resource_id });
+  reveal(house, details, 'succeeded');
+  await house.applied(DROP);
+  expect([house.cloud.writes.length, house.cloud.boxes.has('a')]).toEqual([1, true]);
+  expect(house.log.facts[1]).toMatchObject({ verb: 'delete', outcome: 'deleted' });
+});
+
+test("an interrupted delete is open while it runs, and once the resource is soft-deleted it ends every stack's claim", async () => {
+  const house = await ownedAndInterrupted({ kind: 'lose', applied: false }, DROP);
+  reveal(house, { state: 'DELETING' });
+  await settledFacts(house, DROP);
+  expect((await house.log.read('cloud')).openIntents).toHaveLength(1);
+  house.log.remember(boxFact('a', { ...OURS, stack: 'prod', origin: 'found', shared: true }));
+  house.cloud.changeBox('a', { state: 'DELETE_REQUESTED' });
+  reveal(house, {});
+  await settledFacts(house, DROP);
+  expect((await house.log.read('cloud')).model.owned.size).toBe(0);
+});
+
+test('a failed update stays open while its resource is not visible, and nothing is sent', async () => {
+  const house = await ownedAndInterrupted({ kind: 'lose', applied: true, ...ACCEPTED });
+  house.cloud.hidden.add('a');
+  reveal(house, {}, 'failed');
+  expect(outcomesOf(await house.applied(ONE))).toEqual({ a: 'blocked' });
+  expect([house.cloud.writes.length, house.log.outcomes.length]).toEqual([1, 1]);
+});
+
+test('an update is not settled while its restart is unfinished, and never moves the claim to a new resource', async () => {
+  const house = await ownedAndInterrupted({ kind: 'lose', applied: true });
+  reveal(house, { restart: 'interrupted' });
+  expect(await settledFacts(house)).toEqual([]);
+  reveal(house, { ...NEW, isOfOperation: false });
+  expect(await settledFacts(house)).toMatchObject([OURS]);
 });

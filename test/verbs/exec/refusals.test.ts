@@ -191,6 +191,7 @@ test('a step sees the resources that earlier steps created', async () => {
     playbookOf([box('a', {}, REAL), readBox('look', 'a', REAL), box('again', { name: 'a' }, REAL)]),
   );
   expect(lines.map((line) => line.data['changed'])).toEqual([true, false, false]);
+  expect((await house.log.read('cloud')).model.owned.get(boxUrn('a'))?.origin).toBe('created');
 });
 
 test('a chain of any length is put in order', async () => {
