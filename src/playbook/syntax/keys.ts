@@ -188,7 +188,7 @@ export const TOOL_KEYS = {
   ),
   reconcile: optional(
     choice('report', 'enforce', 'adopt'),
-    'What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values.',
+    'What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. It does not hold a delete step; `dry_run` does.',
   ),
   dry_run: optional(DRY_RUN, 'With `true`, plans show the step, but `apply` does not carry it out.'),
   protect: optional(
