@@ -5,7 +5,7 @@ import { differencesOf } from '../changes/differences.ts';
 import type { Verdict } from '../documents/plan.ts';
 import type { DriftEntry, DriftReport, TerraformPlace } from '../documents/reports.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
-import { isRelated } from '../value-paths.ts';
+import { elementsOn, isRelated } from '../value-paths.ts';
 import { type Json, jsonEquals, lazily, listOf, memberOf } from '../values/value.ts';
 import type { End, Night, TrackedFinding } from './finding-lifecycle.ts';
 import { type Finding, findingsOfEntry, shortHash, showsHidden, violationHash, violationName } from './findings.ts';
@@ -68,7 +68,7 @@ function fieldOf(entry: DriftEntry, finding: Pick<FieldFinding, 'path' | 'namedB
   );
   // `live` may lack a default, and hides a variable's plain word. `actual` has both, if the field is declared.
   const value = withDeclaredPart(live === null && declared != null ? (actual ?? null) : live, entry, path);
-  const isWholeList = Array.isArray(value) && path.split('[').length - 1 > namedBy.length;
+  const isWholeList = Array.isArray(value) && elementsOn(path).length > namedBy.length;
   // A list in `actual` may lack other people's elements, so it tells nothing of them.
   const isPartial = isWholeList && value.length !== listOf(actual).length;
   return {

@@ -54,3 +54,16 @@ test('a value that is no longer a finding was accepted only if its record has ch
   expect(endOf(changed, entry({ live, last_execution_id: '2' }))).toBe('kept');
   expect(endOf(changed, entry({ live, last_execution_id: '1' }))).toBe('unknown');
 });
+
+test("brackets in an element's name do not change the marks of a list inside that element", () => {
+  const marksWith = (name: string) => {
+    const changed = entry({
+      ...undeclared(`conditions[${name}].groups`, ['zone'], ['host']),
+      live: { conditions: [{ name, groups: ['host'] }] },
+      terraform: { state: 'prod', address: 'google_monitoring_alert_policy.cpu' } as DriftEntry['terraform'],
+    });
+    return findingsOfEntry(changed, false).map((found) => marksOfField(changed, found));
+  };
+  expect(marksWith('CPU')).toMatchObject([{ namedBy: ['name'] }]);
+  expect(marksWith('CPU [MEAN]')).toEqual(marksWith('CPU'));
+});
