@@ -117,7 +117,7 @@ export function optionOf(argument: string): string {
 function isInsideNamedValue(keys: Keys): boolean {
   return keys.some((key, at) => {
     const [name = '', ...inner] = keys.slice(at + 1);
-    if (/^\d+$/.test(name)) return key === 'variables' && inner.length === 0;
+    if (isPosition(name)) return key === 'variables' && inner.length === 0;
     return inner.length > 0 && HOLDER.test(key) && key !== 'header' && !ENVELOPE_PARTS.test(name);
   });
 }

@@ -1,3 +1,4 @@
+import { isPosition } from '../../../../core/value-paths.ts';
 import type { Json } from '../../../../core/values/value.ts';
 import type { Configuration, Target } from '../../../kit/terraform/configuration.ts';
 import type { Instance, TerraformDocument } from '../../../kit/terraform/document.ts';
@@ -62,7 +63,7 @@ export function attributesOf(instance: Instance, sources: ValueSources): Attribu
   }
 
   function resolve(path: readonly string[]): Attribute {
-    const isElement = /^\d+$/.test(path.at(-1) ?? '');
+    const isElement = isPosition(path.at(-1) ?? '');
     const attribute = isElement ? path.slice(0, -1) : path;
     const key = attribute.at(-1) ?? '';
     const block = expressionsAt(attribute.slice(0, -1));

@@ -1,7 +1,7 @@
 // A live import takes its values from Google. This file adds each value of the offline step that Google does not
 // contradict.
 
-import { eachLeaf, fieldKeys, isAtOrBelow, isBelow, mapLeaves } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeys, isAtOrBelow, isBelow, isPosition, mapLeaves } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { type Attribute, type Attributes, WHY } from '../../definition/terraform-attributes.ts';
@@ -204,7 +204,7 @@ function isSameValue(stored: Attribute, shown: unknown): boolean {
 function isFieldOf(type: string, { path, keys }: Setting, leaf: Leaf): boolean {
   if (TYPES.get(type)?.explained?.keys?.[path.join('.')] === ['input', ...leaf.keys].join('.')) return true;
   const [last, name = ''] = [keys.at(-1) ?? '', path.at(-1)];
-  const isEntry = last !== name && !/^\d+$/.test(last);
+  const isEntry = last !== name && !isPosition(last);
   if (isEntry && leaf.keys.at(-1) !== last) return false;
   const words = wordsOf(leaf.keys.at(isEntry ? -2 : -1) ?? '');
   return wordsOf(name).some((word) => words.includes(word));

@@ -3,6 +3,7 @@
 import { type FoundFields, isEmptyMark, type Setting } from '../../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../../core/documents/terraform-records.ts';
 import {
+  dottedPath,
   eachLeaf,
   isAtOrBelow,
   isPosition,
@@ -122,8 +123,7 @@ const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf)
 function scalarsIn(value: Json, isWanted: (path: string) => boolean = () => true): readonly string[] {
   const scalars: string[] = [];
   eachLeaf(value, (leaf, keys) => {
-    const path = keys.filter((key) => !/^\d+$/.test(String(key))).join('.');
-    if (leaf && isWanted(path))
+    if (leaf && isWanted(dottedPath(keys)))
       scalars.push(
         String(leaf)
           .replace(/^(https:\/\/|projects\/).*\//, '')
