@@ -58,6 +58,7 @@ test.each([
   ['src/apply/journal.ts', 'test/ownership/claims.test.ts'],
   ['src/plan/intents/verdicts.ts', 'test/providers/yandex/writes/interrupted.cli.test.ts'],
   ['src/core/log/fold.ts', 'test/ownership/claims.test.ts'],
+  ['src/apply/refresh-before-write.ts', 'test/providers/google/generic/write/many-creates.cli.test.ts'],
 ])('a change to %s selects %s', (path, file) => {
   expect([...testsOfChanges([path])]).toContain(file);
 });

@@ -30,6 +30,11 @@ const FURTHER_TESTS = [
     source: /^src\/(apply\/|plan\/(digest|intents)\/|core\/changes\/changed-since-plan\.ts)/,
     tests: /^test\/(apply|plan\/(checks|decide|deletion|intents))\/|^test\/ownership\/[^/]+$/,
   },
+  // Only a run with many creates takes a list's word that a resource is absent.
+  {
+    source: /^src\/apply\/(refresh-before-write|execution-state|write)\.ts$/,
+    tests: /^test\/providers\/google\/generic\/write\/many-creates\./,
+  },
   // Some ways of an interrupted write or a replacement occur only on Yandex Cloud.
   {
     source: /^src\/plan\/(intents\/|checks\/replacement\.ts)/,
