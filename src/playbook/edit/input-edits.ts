@@ -3,7 +3,7 @@ import { diffArrays } from 'diff/lib/diff/array.js';
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { elementAtEnd, elementAtStart } from '../../core/value-paths.ts';
+import { elementAtEnd, elementAtStart, isPosition } from '../../core/value-paths.ts';
 import {
   displayObject,
   isJsonObject,
@@ -132,8 +132,8 @@ function membersAt(value: Json, path: string) {
 
 /** Among elements with names, a number is a position: `[0]` does not mean `{ name: a, value: "0" }`. */
 function hasId(element: Json, id: string): boolean {
-  const isPosition = /^\d+$/.test(id) && memberOf(element, 'name') !== undefined;
-  return !isPosition && Object.values(isJsonObject(element) ? element : {}).some((one) => `${one}` === id);
+  const meansPosition = isPosition(id) && memberOf(element, 'name') !== undefined;
+  return !meansPosition && Object.values(isJsonObject(element) ? element : {}).some((one) => `${one}` === id);
 }
 
 /** `displayName` in the input is the field `display_name`. */
