@@ -21,6 +21,7 @@ import {
   type ValueObject,
 } from '../core/values/value.ts';
 import { stepDangers } from '../plan/dangers/step-dangers.ts';
+import { withoutRestoredAccess } from '../plan/intents/swaps.ts';
 import { expressionValue, type Results, resultAt } from '../plan/prepare/references.ts';
 import { dangerContextOf } from '../plan/show-step.ts';
 import type { PlannedStep, StepRun } from '../plan/step-run.ts';
@@ -66,7 +67,8 @@ export function withKnownValues(planned: PlanStep, run: StepRun, results: Result
   const change = judged.live && { ...judged.live.change, diff: step.diff };
   const dangers =
     change && dangersBetween(context.catalogue, run.item.spec.resourceType, filled(comparableSides(change)));
-  return { ...step, dangers: stepDangers(step, { ...context, change: change && dangers && { ...change, dangers } }) };
+  const all = stepDangers(step, { ...context, change: change && dangers && { ...change, dangers } });
+  return { ...step, dangers: withoutRestoredAccess(run, all) };
 }
 
 /**

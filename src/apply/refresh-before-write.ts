@@ -1,4 +1,4 @@
-import { departureFrom, furtherLosses } from '../core/changes/changed-since-plan.ts';
+import { departureFrom, furtherLosses, furtherParts } from '../core/changes/changed-since-plan.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
@@ -12,6 +12,7 @@ import { clearObstacles, clearTakenName } from '../plan/deletion/freed-names-and
 import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { hasEdge } from '../plan/graph/edges.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/intents/resolve-intent.ts';
+import { emptiedFields } from '../plan/intents/swaps.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';
 import type { Target } from '../providers/read-records.ts';
@@ -206,7 +207,10 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
   if (before === null || after === null || before === after) return null;
   if (now.issuesKey !== run.issuesKey) return 'its keys have changed';
   const departure = departureFrom({ change: run.write, observation: before }, after);
-  if (departure !== null || run.change !== 'delete') return departure?.words ?? null;
+  if (departure !== null) return departure.words;
+  if (run.change === 'update' && emptiedFields(run).length > 0)
+    return furtherParts(run.assessment.lostParts, now.assessment.lostParts)?.words ?? null;
+  if (run.change !== 'delete') return null;
   const losses = furtherLosses(run.assessment, now.assessment, deletedUrns);
   if (losses !== null) return losses.words;
   // This run may have changed the etag itself, by deleting a cluster's node pools or an instance's databases.

@@ -1,4 +1,5 @@
 // Checks a step against the user's policies. Each step is checked when it is planned, and again just before its write.
+import type { Change } from '../core/changes/change.ts';
 import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
 import { type Diagnostic, detailText, problemKey } from '../core/diagnostics.ts';
 import { type ChangeKind, goesWithContainer, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
@@ -12,7 +13,8 @@ import {
 } from '../core/policies/findings.ts';
 import { mapLeaves } from '../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../core/values/redaction-marks.ts';
-import { displayObject, isKnown, type Json, objectOf } from '../core/values/value.ts';
+import { displayObject, isKnown, type Json, type JsonObject, objectOf } from '../core/values/value.ts';
+import { emptiedFields, withoutRestoredAccess } from './intents/swaps.ts';
 import { liftsProtection, showStep } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
 
@@ -138,13 +140,19 @@ function subjectOf(run: StepRun): PolicySubject {
     // again with the values known now.
     const isLate = live !== null && run.kind === 'ensure' && !isKnown(declaration.desired);
     const late = isLate
-      ? dangersBetween(catalogue, spec.resourceType, [live.change.normalized, displayObject(desired)])
+      ? dangersBetween(catalogue, spec.resourceType, [liveSide(run, live.change), displayObject(desired)])
       : [];
-    return dangerNames([...showStep(run).dangers, ...late]);
+    return dangerNames([...showStep(run).dangers, ...withoutRestoredAccess(run, late)]);
   };
   const resource = { declaration, desired, live, address, stack, urn };
   const isUnread = change === 'unknown';
   return { ...resource, change, methods, isUnread, dangers, openingSecret: () => openingSecretOf(run) };
+}
+
+/** A step may declare only one of the fields that a swap empties, but its dangers depend on all of them. */
+function liveSide(run: StepRun, { before, normalized }: Change): JsonObject {
+  const fields = emptiedFields(run);
+  return { ...Object.fromEntries(Object.entries(before).filter(([field]) => fields.includes(field))), ...normalized };
 }
 
 /** The values with which a range of addresses or a switch lets the public in. */

@@ -21,6 +21,7 @@ import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
 import { onlyRecordsName, ownFact } from './facts/step-facts.ts';
 import { hasDisplacedValues, lastPlaybookValues, neverAppliedFields } from './facts/values-before-adoption.ts';
+import { emptiedFields, withoutRestoredAccess } from './intents/swaps.ts';
 import { dangersOfResets, resetsOf } from './resets.ts';
 import { reachedStacks } from './stack-isolation.ts';
 import type { PlannedStep } from './step-run.ts';
@@ -90,7 +91,7 @@ export function showStep(run: PlannedStep): PlanStep {
     shown.recordsProtection = shown.endsOptOut || recordsProtection(run);
     shown.isRoutineRecord = !shown.recordsProtection && keepsOwner(run, shown);
   }
-  shown.dangers = stepDangers(shown, dangerContextOf(run));
+  shown.dangers = withoutRestoredAccess(run, stepDangers(shown, dangerContextOf(run)));
   return shown;
 }
 
@@ -154,7 +155,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     beforeAdoption: () =>
       hasDisplacedValues(run) ? { values: lastPlaybookValues(run) ?? {}, neverApplied: neverAppliedFields(run) } : null,
     changedUndeclared: () => changesToAccept(run, newestEntry(run)).filter(({ isOfPresence }) => !isOfPresence),
-    emptiedByRun: run.settlement === null ? [] : (catalogue.traitsOf(spec.resourceType).emptiedOnTheWay ?? []),
+    emptiedByRun: run.settlement === null ? [] : emptiedFields(run),
     isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
     otherStacks: reachedStacks(run),
     group: groupOf(run),

@@ -84,6 +84,8 @@ interface AskingPlan {
 export interface InterruptedWrite {
   /** The fact that a create or an update intended. A delete has none. */
   readonly fact?: ProviderFact | undefined;
+  /** When the intent was logged, in milliseconds. */
+  readonly loggedAt?: number | undefined;
   /** The write was to stop the resource and start it again. */
   readonly wasRestarting?: boolean | undefined;
   /** The operation of a create. Until it is done, the resource counts as absent. */

@@ -71,6 +71,12 @@ export function furtherLosses(
     : { words: `it affects more than the plan said (${losses.join(', ')})`, fields: [] };
 }
 
+/** Compares the `lostParts` of a new assessment of an update with the plan's. Null if it removes no others. */
+export function furtherParts(planned: Assessment['lostParts'], now: Assessment['lostParts']): Departure | null {
+  const parts = (now ?? []).filter((part) => !planned?.includes(part));
+  return parts.length === 0 ? null : { words: `it would now lose ${parts.join(', ')}`, fields: [] };
+}
+
 export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
   const detail = `Somebody changed the resource after the plan read it: ${words}.`;
   return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });

@@ -234,7 +234,10 @@ export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean
       : undefined,
     emptyValues: emptyValuesOf(context, run, owned ?? null),
     checksUndeclared: run.makesBaseline || prepared.options.revert === true,
-    interrupted: open === undefined ? null : { ...interruptedWrite(open), wasRestarting: open.intent.restarts },
+    interrupted:
+      open === undefined
+        ? null
+        : { ...interruptedWrite(open), wasRestarting: open.intent.restarts, loggedAt: open.loggedAt ?? undefined },
     deletedId: run.deletedId,
     urnsOf: (id) => ownership.withBareId(id).map(({ urn }) => urn),
     stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],

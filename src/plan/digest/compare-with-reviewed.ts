@@ -18,6 +18,7 @@ import {
   type Value,
 } from '../../core/values/value.ts';
 import type { VerbOptions } from '../engine-ports.ts';
+import { emptiedFields } from '../intents/swaps.ts';
 import type { PlanRun } from '../plan-run.ts';
 import type { StepRun } from '../step-run.ts';
 import { digestEntry } from './digest-input.ts';
@@ -211,7 +212,7 @@ const GRADUAL: ReadonlySet<unknown> = new Set(CHANGES.filter((change) => CHANGE_
  */
 function isHalfDone(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
   if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
-  const { emptiedOnTheWay = [] } = run?.item.catalogue.traitsOf(run.item.spec.resourceType) ?? {};
+  const emptiedOnTheWay = run === undefined ? [] : emptiedFields(run);
   const isExpected = ([field, value]: [string, Json]) =>
     (emptiedOnTheWay.includes(field) && !value) ||
     isBetween(value, objectOf(then['actual'])[field], objectOf(then['desired'])[field]);
@@ -224,12 +225,13 @@ function isHalfDone(then: JsonObject, now: JsonObject, run: StepRun | undefined)
     'requests',
     'reverts',
     'follows',
+    'lost_parts',
     ...(then['change'] === 'undelete' ? ['state'] : []),
   ];
   return (
     Object.entries(now['actual']).every(isExpected) &&
     Object.entries(objectOf(now['reverts'])).every(isReviewed) &&
-    listAt(now, 'follows').every((path) => listAt(then, 'follows').includes(path)) &&
+    ['follows', 'lost_parts'].every((key) => listAt(now, key).every((one) => listAt(then, key).includes(one))) &&
     (listAt(now, 'requests').every(wasReviewed) || lacksOnlyDigestLabel(run)) &&
     jsonEquals(omit(then, progress), omit(now, progress))
   );

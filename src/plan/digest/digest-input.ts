@@ -12,6 +12,7 @@ import { digestOf, displayObject, type JsonObject, omit } from '../../core/value
 import { formerStacks } from '../declared/moved-between-stacks.ts';
 import { storedTakeOver, type VerbOptions } from '../engine-ports.ts';
 import { onlyRefreshesClaim } from '../facts/step-facts.ts';
+import { emptiedFields } from '../intents/swaps.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
 import type { PlannedOutput } from '../published-outputs.ts';
@@ -138,7 +139,7 @@ function digestedResource(run: PlannedStep): JsonObject {
       ? null
       : redactForDigest(
           managedFields(
-            omit(withCleared(desired, live.change), live.restrictedFields ?? []),
+            omit(withCleared(desired, live.change), [...(live.restrictedFields ?? []), ...coveredByParts(run)]),
             live.change.normalized,
             item.declaration.fields,
           ),
@@ -156,6 +157,11 @@ function digestedResource(run: PlannedStep): JsonObject {
     ...digestedParts(run.assessment),
     ...digestedFollowers(run),
   };
+}
+
+/** `lost_parts` names the value that an update takes out of these fields, as far as a review depends on it. */
+function coveredByParts(run: PlannedStep): readonly string[] {
+  return run.change === 'update' && run.assessment.lostParts !== undefined ? emptiedFields(run) : [];
 }
 
 /** A probe's port already followed its container's in release 0.8.0, whose digests did not say so. */

@@ -12,7 +12,7 @@ import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/d
 import { furtherUsers } from '../deletion/users-outside-run.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { lostAddress } from '../machine/public-address.ts';
+import { lostAddress, lostAddressParts } from '../machine/public-address.ts';
 import { Search } from '../read/find-resource.ts';
 import { readNewAddress, whyAddressIsHeld } from '../read/machine-address.ts';
 import { readinessOf } from '../read/readiness.ts';
@@ -59,7 +59,9 @@ export async function assessUpdate(live: Live, change: Change, target: Target, r
   const { obstacles, warnings } = bySeverity([...(found === null ? [] : [found]), ...ofAddress]);
   const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
   const effects = [...effectsOfUpdate(live, change), ...(await triggersLeftBehind(live, change, target, reads))];
-  const lostParts = kindOf(live.kind).acl?.droppedRoles(live, change, target) ?? [];
+  const lostParts =
+    kindOf(live.kind).acl?.droppedRoles(live, change, target) ??
+    lostAddressParts(live, target.desired, Object.keys(change.diff), target.interrupted?.loggedAt);
   return {
     obstacles: [...namesakes, ...obstacles, ...ofStatus],
     warnings: [...effects, ...warnings],

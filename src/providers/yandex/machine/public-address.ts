@@ -54,6 +54,25 @@ export function lostAddress({ nat }: Live, desired: ValueObject, changed: readon
   return [diagnostic('INTERRUPTS', sentences.join(' '))];
 }
 
+/**
+ * The address that such an update removes and its DNS records, for the digest. A dynamic address has no name there,
+ * because each start gives another. But one that is newer than an interrupted update may be somebody's repair.
+ */
+export function lostAddressParts(
+  { nat }: Live,
+  desired: ValueObject,
+  changed: readonly string[],
+  interruptedAt = Number.POSITIVE_INFINITY,
+): readonly string[] {
+  if (nat === undefined || !removesAddress(desired, changed)) return [];
+  const { address, dnsNames } = nat;
+  const records = dnsNames.map((name) => `the DNS record ${name}`).toSorted();
+  if (address !== undefined && !isDynamic(address)) return [`the reserved address ${address.id}`, ...records];
+  // The cloud's time has whole seconds.
+  const mayBeNew = Date.parse(address?.createdAt ?? '') + 1000 > interruptedAt;
+  return ['a dynamic address', ...(mayBeNew ? [`the new address ${nat.ip}`] : []), ...records];
+}
+
 function fateOf(address: Live | undefined): string {
   if (address === undefined) return 'If that address is dynamic, it is gone for good.';
   return isDynamic(address)

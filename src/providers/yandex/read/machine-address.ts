@@ -1,7 +1,7 @@
 // A machine shows only the IP of its public address. These reads find the address resources behind it and in its step.
 
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { objectOf, textAt } from '../../../core/values/value.ts';
+import { isKnown, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf, LISTED_KINDS } from '../actions.ts';
 import { hasListeners } from '../define-kind.ts';
@@ -27,7 +27,8 @@ export async function withAddress(live: Live, step: Target, reads: Reads): Promi
   const kind = addressKindOf(step);
   if (kind === undefined) return live;
   if (!('address_id' in step.desired)) {
-    const isGivenUp = step.desired['nat'] === false || mayHaveNamedAddress(live, step);
+    const { nat = null } = step.desired;
+    const isGivenUp = nat === false || !isKnown(nat) || mayHaveNamedAddress(live, step);
     return isGivenUp ? await withLeavingAddress(live, kind, step, reads) : live;
   }
   const declared = textAt(step.desired, 'address_id');
@@ -48,6 +49,15 @@ async function withDeclared(kind: KindDefinition, declared: string, reads: Reads
   const isUnlisted = isId(declared) && !found.some(({ id }) => id === declared);
   const unlisted = isUnlisted ? await getUsed(kind, declared, reads) : null;
   return unlisted === null ? found : [...found, unlisted];
+}
+
+/** Adds `nat.address` to a machine whose address an update is about to remove. The plan has found `plannedId`. */
+export async function withRemovedAddress(machine: Live, plannedId: string, step: Step, reads: Reads): Promise<Live> {
+  const kind = addressKindOf(step);
+  const { nat } = machine;
+  if (kind === undefined || nat === undefined) return machine;
+  const addresses = await withDeclared(kind, plannedId, reads).catch(() => []);
+  return { ...machine, nat: { ...nat, address: addresses.find((one) => one.publicAddresses.includes(nat.ip)) } };
 }
 
 async function withLeavingAddress(live: Live, kind: KindDefinition, step: Step, reads: Reads): Promise<Live> {

@@ -1,10 +1,13 @@
 // The part of an update that changes a machine's public address.
 
-import { sentence } from '../../../core/command-hints.ts';
+import { furtherParts, staleBecause } from '../../../core/changes/changed-since-plan.ts';
+import { advice, sentence } from '../../../core/command-hints.ts';
 import { causeOf, DiagnosticError, failure, withLead } from '../../../core/diagnostics.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { readNewAddress } from '../read/machine-address.ts';
+import { ADD_ADDRESS, ADDRESS_FIELDS, lostAddressParts, REMOVE_ADDRESS } from '../machine/public-address.ts';
+import { readNewAddress, withRemovedAddress } from '../read/machine-address.ts';
 import { readOne } from '../yc/reads.ts';
 import type { YcWrite } from './write.ts';
 
@@ -15,6 +18,28 @@ export async function ipToAdd(write: YcWrite, machine: Live): Promise<string | u
   const found = await readNewAddress(machine, operation, write.openReads());
   if (found === null || 'ip' in found) return found?.ip;
   throw failure('STALE', sentence`${found.why.detail} Nothing was changed.`, found.why.hint);
+}
+
+/** Throws STALE if the address that the update is about to remove is not the one that the plan has shown. */
+export async function checkRemovedAddress(write: YcWrite, machine: Live): Promise<void> {
+  const { operation } = write;
+  const plannedId = textAt(operation.observation?.change.before ?? {}, 'address_id');
+  const now = await withRemovedAddress(machine, plannedId, operation, write.openReads());
+  const departure = furtherParts(
+    operation.assessment?.lostParts,
+    lostAddressParts(now, operation.desired, ADDRESS_FIELDS),
+  );
+  if (departure !== null) throw new DiagnosticError([staleBecause(departure)]);
+}
+
+/** Rethrows the error of a command. Whether the cloud changes the address of a stopped machine is not documented. */
+export function adviseToStart({ id, status }: Live, sent: Words, error: unknown): never {
+  const isOfAddress = sent.includes(REMOVE_ADDRESS) || sent.includes(ADD_ADDRESS);
+  if (!isOfAddress || status !== 'STOPPED' || !(error instanceof DiagnosticError)) throw error;
+  const why = causeOf(error);
+  if (why.response === undefined || why.reason === 'denied') throw error;
+  const start = `The machine is stopped, which may be the cause. Start it, and plan again: yc compute instance start --id ${id}.`;
+  throw new DiagnosticError([{ ...why, hint: advice`${start} ${why.hint ?? ''}` }]);
 }
 
 /**

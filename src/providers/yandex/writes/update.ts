@@ -20,7 +20,7 @@ import { resourceOf } from '../step-results.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole, readWritten } from '../yc/reads.ts';
 import { isAboutRule, isSameCommand } from '../yc/rule-commands.ts';
-import { addressIdNow, ipToAdd, sayIfWithoutAddress } from './address-change.ts';
+import { addressIdNow, adviseToStart, checkRemovedAddress, ipToAdd, sayIfWithoutAddress } from './address-change.ts';
 import type { YcWrite } from './write.ts';
 
 const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
@@ -75,6 +75,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
       throw error;
     }
   };
+  if (commandsFrom(before).some((words) => words.includes(REMOVE_ADDRESS))) await checkRemovedAddress(write, before);
   const addsAddress = commandsFrom(before).some((words) => words.includes(ADD_ADDRESS));
   const answered = await sendAll(write, before, commandsFrom, checkBetween).catch((error: unknown) =>
     addsAddress ? sayIfWithoutAddress(write, id, error) : Promise.reject(error),
@@ -174,7 +175,8 @@ async function sendAll(
     const sent = refreshed(planned, index === commands.length - 1, commandsFrom(live)) ?? planned;
     const unsendable = setsLabels(sent) ? unsendableLabels(live.labels, write.operation.desired) : [];
     if (unsendable.length > 0) throw new DiagnosticError(unsendable);
-    live = await write.confirm(withItems(write, await sendOne(write, sent, before.id)), UNREADABLE);
+    const answer = await sendOne(write, sent, before.id).catch((error: unknown) => adviseToStart(live, sent, error));
+    live = await write.confirm(withItems(write, answer), UNREADABLE);
     const [remaining, later] = [commandsFrom(live), commands.slice(index + 1)];
     const isExpected = (words: Words) => later.some((one) => isSameCommand(one, words));
     if (remaining.length > later.length || remaining.some((words) => repeats(words, sent) && !isExpected(words)))

@@ -54,7 +54,10 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
   readonly id: string | null;
   readonly isRollback?: true;
 } & Partial<
-    Pick<WriteOperation, 'observation' | 'assessment' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>
+    Pick<
+      WriteOperation,
+      'observation' | 'assessment' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys' | 'repeat'
+    >
   > &
   Pick<Target, 'stackUrns'>;
 
@@ -92,6 +95,8 @@ class StillRunning extends Error {
 const NEXT_STEP = {
   create: advice`Then run ${infra('recover')}, which keeps what was made, or ${infra('recover', '--rollback')}, which deletes what this run made.`,
   change: advice`Then run ${infra('recover')}.`,
+  // `recover` would close the intent, and the rest of the swap would then count as new public access.
+  swap: 'Then apply again, which finishes the change.',
   abandon: (urn: Word) =>
     advice`If it had an effect, apply again. If not, this lets the step be planned again: ${infra('recover', '--abandon', urn)}`,
   replan: (urn: Word) =>
@@ -161,8 +166,14 @@ export class YcWrite {
    */
   #mustStayOpen(): boolean {
     const { change, observation } = this.operation;
+    if (this.isResumed || this.#mayBeMidSwap()) return true;
+    return this.#hasSent && (change === 'create' || observation?.restart !== undefined);
+  }
+
+  #mayBeMidSwap(): boolean {
+    const { change, observation, repeat } = this.operation;
     const swaps = this.definition.traits.emptiedOnTheWay?.some((field) => observation?.change.diff[field]) === true;
-    return this.isResumed || (this.#hasSent && (change === 'create' || observation?.restart !== undefined || swaps));
+    return swaps && change === 'update' && (this.#hasSent || repeat === true);
   }
 
   #stale(cause: Diagnostic): WriteResult {
@@ -355,6 +366,7 @@ export class YcWrite {
 
   #nextStep(): Hint {
     if (this.operation.isRollback) return NEXT_STEP.rollback;
+    if (this.#mayBeMidSwap()) return NEXT_STEP.swap;
     return this.operation.change === 'create' ? NEXT_STEP.create : NEXT_STEP.change;
   }
 }

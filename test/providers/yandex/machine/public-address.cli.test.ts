@@ -450,7 +450,9 @@ describe.each([
   test('stays as it is if the cloud refuses, and changes once it runs', async () => {
     const { cloud, digest } = await stopped(true);
     const before = machineNamed(cloud)?.networkInterfaces;
-    expectExit(await cloud.apply(digest), 7);
+    const refused = await cloud.apply(digest);
+    expectExit(refused, 7);
+    expect(refused.stdout).toContain(`yc compute instance start --id ${machineNamed(cloud)?.id}`);
     expect(machineNamed(cloud)?.networkInterfaces).toEqual(before);
     await byHand(cloud, 'start');
     expect(await expectSettled(cloud, (await planOf(cloud, site(input))).digest)).toEqual(verbs);
@@ -532,6 +534,108 @@ describe('an interrupted swap', () => {
     cloud.fake.addFaults({ match: 'vpc subnet update', nth: 1, action: { kind: 'exit', when: 'after' } });
     expectExit(await cloud.apply(digest), 7);
     await expectSettled(cloud, digest);
+  });
+});
+
+describe('the review of a removal', () => {
+  const swapByHand = async (cloud: YcCloud, ...flags: readonly string[]) => {
+    await byHand(cloud, REMOVE);
+    await byHand(cloud, ADD, 'vm', ...flags);
+  };
+  const EDITS = {
+    'a dynamic one': (cloud: YcCloud) => swapByHand(cloud),
+    'no longer reserved': (cloud: YcCloud) => cloud.yc('vpc', 'address', 'update', '--name', 'one', '--reserved=false'),
+  };
+
+  test.each([
+    [{ nat: false }, 'a dynamic one'],
+    [TWO, 'a dynamic one'],
+    [TWO, 'no longer reserved'],
+  ] as const)('for %j is stale once the reserved address is %s', async (input, edit) => {
+    const cloud = await OPEN.one();
+    const { digest } = await planOf(cloud, site(input));
+    await EDITS[edit](cloud);
+    const ip = ipOfMachine(cloud);
+    expect((await cloud.run(['apply', 'playbook.yaml', '--confirm', digest ?? ''])).stderr).toContain('DIGEST_STALE');
+    expect(ipOfMachine(cloud)).toBe(ip);
+  });
+
+  test('is stale if the address is swapped while the apply runs', async () => {
+    const cloud = await OPEN.one();
+    const { digest } = await planOf(cloud, site());
+    const raced = intercepted(cloud, (run) => async (argv, ...rest) => {
+      if (argv.slice(0, 3).join(' ') === 'compute instance get' && ipOfMachine(cloud) === ipOf(cloud, 'one'))
+        await swapByHand(cloud);
+      return await run(argv, ...rest);
+    });
+    const applied = await raced.apply(digest);
+    expect(outcomes(applied)).toMatchObject({ vm: 'refused' });
+    expect(applied.stdout).toContain('it would now lose a dynamic address');
+    expect(ipOfMachine(cloud)).toMatch(/^203/);
+  });
+
+  test.each([{ nat: false }, ONE])('for %j outlasts a restart that changes a dynamic address', async (input) => {
+    const cloud = await OPEN.dynamic();
+    const [before, { digest }] = [addressNamed(cloud, '')?.id, await planOf(cloud, site(input))];
+    for (const verb of ['stop', 'start']) await byHand(cloud, verb);
+    expect(addressNamed(cloud, '')?.id).not.toBe(before);
+    await expectSettled(cloud, digest);
+  });
+
+  test.each(['before', 'after'] as const)('outlasts a failure %s a dynamic address goes', async (when) => {
+    const cloud = await OPEN.dynamic();
+    cloud.fake.change(({ resources }) => {
+      for (const one of Object.values(resources.address)) Object.assign(one, { createdAt: '2020-01-01T00:00:00Z' });
+    });
+    const { digest } = await planOf(cloud, site(ONE));
+    cloud.fake.addFaults({ match: `compute instance ${REMOVE}`, nth: 1, action: { kind: 'exit', when } });
+    expectExit(await cloud.apply(digest), 7);
+    await expectSettled(cloud, digest);
+  });
+});
+
+describe('a policy that forbids public access', () => {
+  const POLICY = `name: closed
+resourceTypes: ['*']
+condition: "'public-access' in step.dangers"
+actionType: DENY
+`;
+  function forbid(cloud: YcCloud): void {
+    cloud.writeText('closed.yaml', POLICY);
+    cloud.writeText('infra.yaml', 'policies: [closed.yaml]\n');
+  }
+  const failAddition = (cloud: YcCloud) =>
+    cloud.fake.addFaults({ match: `compute instance ${ADD}`, nth: 1, action: { kind: 'exit', when: 'before' } });
+
+  test.each([
+    ['one', TWO],
+    ['dynamic', { ...reserved('new'), nat: true }],
+  ] as const)('lets a swap from %s to %j resume', async (from, input) => {
+    const cloud = await OPEN[from]();
+    forbid(cloud);
+    const { digest } = await planOf(cloud, { ...site(input), ...address('new') });
+    failAddition(cloud);
+    expect((await cloud.apply(digest)).stdout).toContain('Then apply again');
+    expect(ipOfMachine(cloud)).toBe('');
+    await expectSettled(cloud, digest);
+  });
+
+  test('lets a stopped machine swap its dynamic address', async () => {
+    const cloud = await OPEN.dynamic();
+    forbid(cloud);
+    await byHand(cloud, 'stop');
+    await expectSettled(cloud, (await planOf(cloud, site(ONE))).digest);
+  });
+
+  test.each([
+    ['none', ONE, ONE],
+    ['one', TWO, DYNAMIC],
+  ] as const)('still sees a gain after a failure from %s to %j, in %j', async (from, failed, input) => {
+    const cloud = await OPEN[from]();
+    const { digest } = await planOf(cloud, site(failed));
+    failAddition(cloud);
+    expectExit(await cloud.apply(digest), 7);
+    expect((await planOf(cloud, site(input))).dangers).toContain('public-access');
   });
 });
 
