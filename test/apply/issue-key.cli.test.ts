@@ -13,6 +13,13 @@ import { openProject } from '../support/cloud/resources.ts';
 
 const writesOf = ({ writes }: Cloud) => writes.map((write) => write.replace(/ .*(\/\w*[kK]eys|:addVersion).*/, ' $1'));
 
+/** Each read says that the account's keys are gone. */
+function hideKeys(cloud: Cloud): void {
+  const body = { error: { code: 404, status: 'NOT_FOUND', message: 'no such key' } };
+  cloud.emulator.addFault({ method: 'GET', path: '/keys/', action: { kind: 'respond', status: 404, body } });
+  cloud.emulator.addFault({ method: 'GET', path: '/keys(\\?|$)', action: { kind: 'respond', status: 200, body: {} } });
+}
+
 describe('a new key', () => {
   it('is not made if its secret could not be created', async () => {
     const cloud = await openProject();
@@ -100,13 +107,16 @@ describe('a new revision', () => {
     });
   });
 
-  it('only deletes the old key in the next apply, if that delete has failed', async () => {
+  it('only deletes the old key in the next apply, if that delete has failed, and makes no key again', async () => {
     const { cloud } = await beforeRotation();
     const { plan } = await cloud.plan();
     refuse(cloud, 'DELETE', '/keys/', 403);
     expect(codesOf(stepAt((await cloud.apply(plan.digest)).report, 'key').diagnostics)).toContain('PARTLY_DONE');
     cloud.emulator.clearFaults();
     cloud.resetRequests();
+    hideKeys(cloud);
+    expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', String(plan.digest)]), 5);
+    cloud.emulator.clearFaults();
     expectExit(await cloud.apply(plan.digest), 0);
     expect(writesOf(cloud)).toEqual(['DELETE /keys']);
     await expectSettled(cloud);

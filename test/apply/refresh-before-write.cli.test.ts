@@ -1,7 +1,21 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { stepAt } from '../support/cloud/google.ts';
 import { google } from '../support/cloud/playbooks.ts';
 import { openProjectWith, PROJECT } from '../support/cloud/resources.ts';
 import { FREE, remove } from '../support/scenes/data-stores.ts';
+
+it('sends nothing with a value that a held step does not have yet', async () => {
+  const topic = (name: string, fields: object, tool = {}) =>
+    google(name, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${name}`, ...fields }, tool);
+  const cloud = await openProjectWith([topic('news', {})]);
+  cloud.declare([
+    topic('news', {}, { dry_run: true, until: '{{ resource.kmsKeyName is defined }}' }),
+    topic('mail', { kmsKeyName: '{{ steps.news.resource.kmsKeyName }}' }),
+  ]);
+  cloud.resetRequests();
+  expect(stepAt((await cloud.converge()).report, 'mail').outcome).toBe('blocked');
+  expect(cloud.writes).toEqual([]);
+});
 
 it('deletes a parent whose etag moved during the slow delete of its contents', async () => {
   const name = `${PROJECT}/datasets/sales`;

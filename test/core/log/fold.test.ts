@@ -10,6 +10,7 @@ import {
   isMade,
   originOf,
   recordedProtection,
+  saysGone,
   stackName,
   stacksOf,
   startFold,
@@ -135,13 +136,14 @@ test('the newest protect value wins, also after deletion', () => {
   expect(foldFacts([fact('a', { protect: true }), fact('a', { protect: false })]).protection.get(urn)).toBe(false);
 });
 
-test('a resource under its new URN is as protected as under the old one', () => {
+test('a resource under its new URN is not gone, and is as protected as under the old one', () => {
   const renamed = [
     fact('a', { verb: 'delete', outcome: 'absent', renamed_to: fact('b').urn }),
     fact('b', { renamed_from: fact('a').urn }),
   ];
   expect(foldFacts([fact('a', { protect: true }), ...renamed]).protection.get(fact('b').urn)).toBe(true);
   expect(foldFacts(renamed).protection.has(fact('b').urn)).toBe(false);
+  expect(renamed.filter(saysGone)).toEqual([]);
   const shared = renamed.map((item) => (item.verb === 'ensure' ? { ...item, shared: true } : item));
   expect(foldFacts([fact('a', { protect: true }), ...shared]).protection.get(fact('b').urn)).toBe(true);
 });

@@ -117,10 +117,15 @@ describe('a resource whose step has moved to another stack', () => {
     expect((await stacks.cloud.json('log owned --stack old')).owned).toHaveLength(2);
     expect((await stacks.runFlat('plan --stack old --prune --detailed-exitcode')).code).toBe(0);
 
+    const { digest, steps } = await stacks.cloud.json('plan --stack new');
     await stacks.confirmFlat('apply --stack new');
     await expectSettled(stacks);
     expect((await stacks.cloud.json('log owned --stack old')).owned).toHaveLength(1);
     expect((await stacks.cloud.json('destroy --stack new')).summary.delete).toBe(1);
+
+    // To take a claim over is not the same as to find the resource without an owner.
+    await stacks.confirmFlat(`forget ${steps[0].urn} --stack new`);
+    expect(await stacks.cloud.digestOf('plan --stack new')).not.toBe(digest);
   });
 
   test("moves in the one plan that the held step's hint names", async () => {
@@ -284,7 +289,10 @@ test("the hint of a move first removes the old stack's delete step", async () =>
 
 test('a resource is offered to the lasting stack that declares it, and not to a preview', async () => {
   const stacks = await afterMoving();
+  list(stacks, 'other: { playbooks: [new.yaml] }');
+  const offerToOther = await stacks.cloud.digestOf('plan --stack old --prune');
   list(stacks, 'demo: { playbooks: [new.yaml], ephemeral: true }\n  new: { playbooks: [new.yaml] }');
+  expect(await stacks.cloud.digestOf('plan --stack old --prune')).not.toBe(offerToOther);
   await stacks.confirmFlat('apply --stack old --prune');
   await stacks.confirmFlat('apply --stack new');
   expect((await stacks.cloud.json('log owned --stack new')).owned).toHaveLength(1);

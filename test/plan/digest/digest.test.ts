@@ -164,12 +164,15 @@ test('the digest of a delete step changes with anything live', async () => {
   expect(at((await house.plan(playbookOf([dropBox('old')]))).plan, 'drop_old').plan_digest).not.toBe(before);
 });
 
-test("a step's own digest changes with the id, the etag or a value alone", async () => {
-  const digests = [{}, { id: 'folders/9' }, { etag: 2 }, { title: 'theirs' }].map(async (live) => {
-    const house = new House();
-    house.cloud.addBox('a', live);
-    return at((await house.plan(playbookOf([box('a', { title: 'T' }, { reconcile: 'adopt' })]))).plan, 'a').plan_digest;
-  });
+test("a step's own digest changes with the id, the etag, the state or a value alone", async () => {
+  const digests = ([{}, { id: 'folders/9' }, { etag: 2 }, { state: 'SUSPENDED' }, { title: 'theirs' }] as const).map(
+    async (live) => {
+      const house = new House();
+      house.cloud.addBox('a', live);
+      return at((await house.plan(playbookOf([box('a', { title: 'T' }, { reconcile: 'adopt' })]))).plan, 'a')
+        .plan_digest;
+    },
+  );
   expect(new Set(await Promise.all(digests)).size).toBe(digests.length);
 });
 

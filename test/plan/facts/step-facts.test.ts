@@ -12,12 +12,15 @@ test('a matching resource that is in no log will be recorded as found', async ()
   });
 });
 
-test('a change of protection alone is recorded', async () => {
+test('a change of protection alone is recorded, and needs a digest of its own', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7' });
   house.log.remember(boxFact('alpha', { resource_id: 'folders/7' }));
-  const { plan } = await house.plan(playbookOf([box('alpha', {}, { protect: true })]));
+  const playbook = playbookOf([box('alpha', {}, { protect: true })]);
+  const { plan } = await house.plan(playbook);
   expect(at(plan, 'alpha')).toMatchObject({ change: 'none', record: 'protect' });
+  await house.applied(playbook);
+  expect((await house.plan(playbook)).plan.digest).not.toBe(plan.digest);
 });
 
 test('a changed declaration that already matches the cloud is recorded', async () => {

@@ -156,12 +156,21 @@ test('a delete that did not happen is sent again', async () => {
   expect(outcomesOf(await house.applied(drop, { confirm }))).toEqual({ drop_a: 'deleted' });
 });
 
-test('an update that took effect is recorded with its values', async () => {
+test('an update is recorded with its own values and sources, and only if a read shows that it took effect', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'old' });
   await interrupted(house, { kind: 'lose', applied: true });
   expect(outcomesOf(await house.applied(ONE))).toEqual({ a: 'noop' });
   expect(house.log.facts).toMatchObject([{ outcome: 'changed', origin: 'found', desired: { title: 'T' } }]);
+
+  house.log.remember(boxFact('a', { results_of: [boxUrn('former')] }));
+  const next = playbookOf([box('a', { title: 'U' })]);
+  await interrupted(house, { kind: 'lose', applied: true }, next);
+  expect((await settledFacts(house, next)).map(({ results_of }) => results_of)).toEqual([undefined]);
+
+  await interrupted(house, { kind: 'pending', ...ACCEPTED });
+  reveal(house, {}, 'succeeded');
+  expect(await settledFacts(house)).toEqual([]);
 });
 
 test('a running operation is resumed under its own nonce and intent', async () => {
@@ -203,20 +212,23 @@ test('an operation that ended in the meantime is settled by reading, nothing is 
   expect(house.log.facts).toMatchObject([{ digest: confirm }]);
 });
 
-test('an operation that ends during the refresh is closed and recorded by that run', async () => {
+test('an operation that ends during the refresh is closed and recorded by that run, which warns of its state', async () => {
   const house = new House();
   const playbook = playbookOf([box('first'), box('a', { title: 'T' }, { dependsOn: ['first'] })]);
   const confirm = digestOf(await house.plan(playbook));
   house.cloud.mishap(boxUrn('a'), { kind: 'pending', operation: 'operations/1' });
   await house.applied(playbook, { confirm });
   house.cloud.boxes.delete('first');
+  reveal(house, { readiness: { kind: 'halted', reason: 'It is stopped.' } });
   const gate = house.cloud.hold(boxUrn('first'));
   const running = house.applied(playbook);
   await gate.reached;
   house.cloud.finishOperation('operations/1');
   house.clock.advance(6000);
   gate.open();
-  expect(at(await running, 'a').outcome).toBe('noop');
+  const { outcome, diagnostics } = at(await running, 'a');
+  expect(outcome).toBe('noop');
+  expect(codesOf(diagnostics)).toContain('OUT_OF_SERVICE');
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
   expect((await house.log.read('cloud')).model.owned.has(boxUrn('a'))).toBe(true);
   expect(hasChanges((await house.plan(playbook)).plan)).toBe(false);
@@ -300,13 +312,15 @@ test('an intent of another target is not settled here', async () => {
 test('a running operation for an earlier declaration blocks its resource until it ends', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'old' });
-  await interrupted(house, { kind: 'pending', operation: 'operations/1' });
+  const earlier = playbookOf([box('a', { title: 'T', labels: { tier: 'gold' } })]);
+  await interrupted(house, { kind: 'pending', operation: 'operations/1' }, earlier);
   const other = playbookOf([box('a', { title: 'U' }), box('b', {}, { dependsOn: ['a'] }), box('c')]);
   const report = await house.applied(other);
   expect(outcomesOf(report)).toEqual({ a: 'blocked', b: 'blocked', c: 'changed' });
   expect(at(report, 'a').diagnostics[0]?.detail).toContain('operations/1');
   house.cloud.finishOperation('operations/1');
-  expect(at(await house.applied(other), 'a').outcome).toBe('changed');
+  const removal = { labels: { actual: { tier: 'gold' } } };
+  expect(at(await house.applied(other), 'a')).toMatchObject({ outcome: 'changed', diff: removal });
   expect(house.cloud.boxes.get('a')?.title).toBe('U');
   expect(house.log.facts.filter((fact) => fact.step === 'a').map((fact) => fact.desired)).toMatchObject([
     { title: 'T' },
@@ -399,6 +413,21 @@ test.each<[string, Partial<ProviderFact>[], { operation?: string }, Details, str
     expect((await settledFacts(house)).map(({ origin }) => origin)).toEqual(origins);
   },
 );
+
+test("a key's create without effect leaves the claim that lists the step's older keys", async () => {
+  const house = new House();
+  const memory = { keys: { is_stored: true, older: ['keys/1'] } };
+  house.log.remember(boxFact('a', { memory }));
+  await interrupted(house, { kind: 'lose', applied: false });
+  // The in-memory cloud has no keys. Only the intent tells that its request was to make one.
+  for (const { provider_fact } of house.log.intents)
+    Object.assign(provider_fact, { memory: { keys: { is_stored: false, older: [] } } });
+  house.cloud.addBox('a', { title: 'other' });
+  await settledFacts(house);
+  const { model, openIntents } = await house.log.read('cloud');
+  expect(openIntents).toEqual([]);
+  expect(model.owned.get(boxUrn('a'))).toMatchObject({ origin: 'created', memory });
+});
 
 const DROP = playbookOf([dropBox('a')]);
 

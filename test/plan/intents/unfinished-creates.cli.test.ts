@@ -37,13 +37,14 @@ test('without an answer to its create, that resource only counts as found', asyn
   expect(stacks.cloud.writes).toEqual([]);
 });
 
-test('a kill before the last row of that recovery does not forget the resource', async () => {
+test('a kill before the last row of that recovery neither forgets the resource nor records it twice', async () => {
   const { stacks } = await killedAndEdited();
   await stacks.runFlat('recover --stack dev');
   const rows = stacks.cloud.readText('.infra/eventlog.jsonl').trimEnd().split('\n');
   stacks.cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, -1).join('\n')}\n`);
   await stacks.runFlat('recover --stack dev');
   expect((await stacks.cloud.json('log owned')).owned).toMatchObject([{ urn: URN }]);
+  expect(stacks.cloud.readText('.infra/eventlog.jsonl').match(/"provider\.fact"/g)).toHaveLength(1);
 });
 
 test('a label that leaves the step after its create was killed is removed', async () => {

@@ -10,7 +10,7 @@ export interface Box {
   readonly labels: Readonly<Record<string, string>>;
   readonly color: string | null;
   readonly secret: string | null;
-  readonly state: 'ACTIVE' | 'DELETE_REQUESTED';
+  readonly state: 'ACTIVE' | 'SUSPENDED' | 'DELETE_REQUESTED';
   readonly etag: number;
 }
 

@@ -3,6 +3,7 @@ import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/clo
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { rewinding } from '../../../../support/cloud/shared-set-up.ts';
+import { Stacks } from '../../../../support/cloud/stacks.ts';
 import { declareWithTwoPolls, runPlan, TOPIC, topic } from '../../support/topic.ts';
 
 /** Applies the playbook. Every read after the one of the apply's own plan gets this answer. */
@@ -59,7 +60,7 @@ it('takes no removed label for a default, and names the value that differs', asy
   });
 });
 
-it("learns Google's spelling of a text, and warns once", async () => {
+it("learns Google's spelling of a text, also after a kill, and warns once", async () => {
   const cloud = await openProject();
   declareWithTwoPolls(cloud, topic({ kmsKeyName: 'Key' }));
   const { report } = await applyAnswered(cloud, { kmsKeyName: 'key' });
@@ -68,6 +69,9 @@ it("learns Google's spelling of a text, and warns once", async () => {
     expectExit(ended, 0);
     expect(ended.stdout).toContain('Google normalises Key to key');
   }
+  new Stacks(cloud).cutAfterCreateIntent();
+  await cloud.applied();
+  expectExit(await runPlan(cloud, '--detailed-exitcode'), 0);
   declareWithTwoPolls(cloud, topic({ kmsKeyName: 'other' }));
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');
 });

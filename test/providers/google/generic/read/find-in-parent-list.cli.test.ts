@@ -1,10 +1,10 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { FaultAction } from '../../../../../src/emulator/google/options.ts';
 import { RULE_BOOK } from '../../../../../src/providers/google/actions.ts';
 import { ApiKind } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { NO_RULES } from '../../../../../src/providers/google/generic/model/kind-rules.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../../../support/cloud/google.ts';
-import { google, type Step } from '../../../../support/cloud/playbooks.ts';
+import { google, project, type Step } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { rewinding } from '../../../../support/cloud/shared-set-up.ts';
 
@@ -163,6 +163,17 @@ describe('a resource is read alone', () => {
     declareIn(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
     const { report } = await cloud.converge();
     expect(report.steps[0]).toMatchObject({ outcome: 'refused', diagnostics: [{ code: 'STALE' }] });
+    expect(cloud.writes).toEqual([]);
+
+    // A project is read again once the plan's read is old.
+    cloud.emulator.clearFaults();
+    answerLists(cloud, answer(await cloud.outOfBand('GET', `/v3/projects?parent=${ORG}`)));
+    await cloud.outOfBand('PATCH', `/v3/${PROJECT}?updateMask=displayName`, { displayName: 'Theirs' });
+    cloud.declare([project('logs', { project_id: 'acme-logs', parent: ORG, display_name: 'Ours' })]);
+    let now = Date.now();
+    const clock = vi.spyOn(Date, 'now').mockImplementation(() => (now += 6000));
+    onTestFinished(() => clock.mockRestore());
+    expect((await cloud.converge()).report.steps).toMatchObject([{ outcome: 'refused' }]);
     expect(cloud.writes).toEqual([]);
   });
 
