@@ -79,6 +79,13 @@ describe('a failed operation', () => {
     expectExit(recorded, 5);
     expect(stepAt(recorded.report, 'instance')).toMatchObject({ outcome: 'blocked', record: 'protect' });
 
+    const instances = [`${P.replace('projects/', '')}:europe-west1:main`];
+    const user = service({}, { volumes: [{ name: 'cloudsql', cloudSqlInstance: { instances } }] });
+    writeShop(cloud, user);
+    await cloud.applied('--eventlog', 'other.jsonl');
+    writeShop(cloud, unprotected(), user);
+    expect(stepAt((await cloud.plan('--replace', 'instance')).plan, 'instance').change).toBe('blocked');
+
     writeShop(cloud, unprotected({ tier: 'db-custom-2-7680' }));
     const edited = await applyAsText(cloud);
     expect(edited.code).toBe(6);

@@ -38,6 +38,7 @@ describe('destroy --retired', () => {
     expect(output).toContain('list the stack in infra.yaml again, write protect: false in the step');
     expect(output).toContain('declared by stack "rest"');
     expect(await ownedBy(stacks, 'old')).toBe(2);
+    expect(stacks.cloud.readText('.infra/eventlog.jsonl')).not.toContain('offered_to');
   });
 
   test('refuses a listed stack, an unknown one, and a run without a stack', async () => {

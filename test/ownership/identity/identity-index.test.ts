@@ -63,12 +63,33 @@ it.each([1, 2, 3, 4, 5])('ownership updated fact by fact matches a fresh index (
   }
 });
 
-it("only a project's newest number is an alias of its id", () => {
-  const ownership = empty()
+it("only a project's newest number, or one that a read has shown, is an alias of its id", () => {
+  const learned = new Map([['projects/1', [factOf('acme-b').urn]]]);
+  const ownership = new Ownership(empty().catalogues, { ...startFold().model, learned })
+    .advance(factOf('acme-b', { resource_id: 'projects/1' }))
     .advance(factOf('acme-b', { resource_id: 'projects/2' }))
     .advance(factOf('acme-b', { resource_id: 'projects/3' }));
   const isAlias = (number: string) => ownership.keyOf(service(number).urn) === ownership.keyOf(service('acme-b').urn);
-  expect(['2', '3'].filter(isAlias)).toEqual(['3']);
+  expect(['1', '2', '3'].filter(isAlias)).toEqual(['1', '3']);
+});
+
+it("a resource is a preview's own only if every claim says so, under each of its URNs", () => {
+  const made = { stack: 'pr-1', origin: 'created', ephemeral: true } as const;
+  const old = { ...folder('old'), ...made };
+  const lasting = { ...folder('new'), stack: 'pr-1', origin: 'created' } as const;
+  const ofProd = { ...old, stack: 'prod', shared: true } as const;
+  const standing = (...facts: ProviderFact[]) => {
+    const model = { ...startFold().model, isEphemeral: () => true };
+    const ownership = new Ownership(empty().catalogues, model).withFacts([old, ...facts]);
+    if (ownership.isDisposable(old.urn)) return 'disposable';
+    return ownership.whyNotOwnCreation(old.urn, 'pr-1') === null ? 'created' : 'not created';
+  };
+  expect(standing({ ...lasting, ...made })).toBe('disposable');
+  expect(standing(lasting)).toBe('created');
+  expect(standing({ ...lasting, origin: 'adopted' })).toBe('not created');
+  expect(standing({ ...lasting, origin: 'found' })).toBe('not created');
+  expect(standing(ofProd)).toBe('not created');
+  expect(standing(ofProd, { ...ofProd, verb: 'delete', outcome: 'absent', forgotten: true })).toBe('not created');
 });
 
 it('a new fact indexes only its own resource', () => {

@@ -38,6 +38,11 @@ test('URNs that the log does not link stay separate resources', async () => {
   const house = houseWith();
   house.log.remember(boxFact('alpha', { verb: 'delete', outcome: 'absent', resource_id: 'folders/8' }));
   expect(at((await house.plan(SITE)).plan, 'g').record).toBe('own');
+
+  // The live box has neither entry's id, so the id that they share is no link to it.
+  house.log.remember(...['alpha', 'beta'].map((name) => boxFact(name, { resource_id: 'folders/8' })));
+  await house.applied(SITE);
+  expect(await ownedBy(house)).toContain(boxUrn('beta'));
 });
 
 test("a forgotten resource's id still links its aliases", async () => {

@@ -6,6 +6,7 @@ import { folder, google, project, type Step } from '../../support/cloud/playbook
 import { applySteps, openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { bucket as bucketOfStack, openStacks, Stacks, topic } from '../../support/cloud/stacks.ts';
+import { grant } from '../../support/scenes/data-stores.ts';
 import { dangerTexts, group } from '../../support/scenes/groups.ts';
 import { database, FREE, guard, instance, SQL } from '../../support/scenes/locked-database.ts';
 import { confirmRemoval, declareOrNothing } from '../../support/scenes/removing.ts';
@@ -112,6 +113,11 @@ describe.each(WAYS)('unprotect in %s', (way) => {
     await cloud.outOfBand('POST', '/storage/v1/b?project=acme-logs', { name: 'acme-files', location: 'EU' });
     await applySteps(cloud, [bucket()]);
     expect((await remove(cloud, way, ['files'])).sent).toEqual([]);
+
+    // In a project with protect: true, it keeps a listed grant too.
+    const home = google('project', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-logs' }, KEPT);
+    await applySteps(cloud, [home, bucket(), grant('gs://acme-files')]);
+    expect((await remove(cloud, way, ['files', 'ann'], [home])).sent).toEqual([]);
   });
 });
 

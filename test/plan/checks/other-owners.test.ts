@@ -54,6 +54,16 @@ test("another stack's ownership blocks a delete under an alias too, unless the r
   house.log.remember(boxFact('a', { resource_id: 'folders/10' }), boxFact('a', { ...GRANT, stack: 'other' }));
   const byName = playbookOf([dropGrant('g', { box: 'a' })]);
   expect(codesOf(at((await house.plan(byName)).plan, 'g').diagnostics)).toEqual(['NOT_OURS']);
+
+  // Each stack has it under a URN of its own, and the step has a third.
+  const shared = { ...GRANT, resource_id: 'grants/1', shared: true } as const;
+  house.log.remember(
+    boxFact('a', { ...GRANT, stack: 'other', verb: 'delete', outcome: 'absent', forgotten: true }),
+    boxFact('a', { ...shared, urn: grantUrn('former'), stack: 'other' }),
+    boxFact('a', shared),
+  );
+  expect(codesOf(at((await house.plan(byName)).plan, 'g').diagnostics)).toEqual(['NOT_OURS']);
+
   house.cloud.grants.clear();
   expect(at((await house.plan(byName)).plan, 'g')).toMatchObject({ change: 'none', present: false });
 });

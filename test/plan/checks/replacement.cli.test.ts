@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { google } from '../../support/cloud/playbooks.ts';
-import { openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { FREE, SQL, user } from '../../support/scenes/data-stores.ts';
 import { expectBlocked, REPLACE, TOPIC, topic } from '../support/replacing.ts';
 
 const withTopic = rewinding(() => openProjectWith([topic()]));
@@ -21,12 +22,19 @@ describe('a replacement is blocked', () => {
     await expectBlocked(await openProjectWith(steps), code, words);
   });
 
-  it('by a declared user only once that exists', async () => {
+  it('by a declared user or part only once that exists', async () => {
     const cloud = await withTopic();
     cloud.declare([topic(), subscription]);
     expect((await cloud.plan(...REPLACE)).plan.summary).toMatchObject({ replace: 1, create: 1 });
     await cloud.outOfBand('PUT', `/v1/${PROJECT}/subscriptions/all`, { topic: TOPIC });
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'subscriptions/all');
+
+    const main = google('it', 'sqladmin.instances.ensure', { name: SQL, settings: { tier: 'db-f1-micro' } }, FREE);
+    await applySteps(cloud, [main]);
+    cloud.declare([main, user()]);
+    expect((await cloud.plan(...REPLACE)).plan.summary).toMatchObject({ replace: 1, create: 1 });
+    await cloud.outOfBand('POST', `/v1/${SQL}/users`, { name: 'app' }, 'sqladmin');
+    await expectBlocked(cloud, 'NOT_REPLACEABLE', 'users/app');
   });
 
   it("by a declared user that can't be read", async () => {

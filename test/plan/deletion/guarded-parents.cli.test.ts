@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { google, type Step } from '../../support/cloud/playbooks.ts';
-import { applySteps, openProjectWith } from '../../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { database, guard, instance, SQL } from '../../support/scenes/locked-database.ts';
 import { confirmRemoval, declareOrNothing } from '../../support/scenes/removing.ts';
@@ -60,6 +60,14 @@ it('keeps it if its project has protect: true', async () => {
 
 it("keeps it if the instance's step is gone, and --target leaves the instance out", async () => {
   expect(await sentWithEntry(await applied(), [], 'apply', '--target', ORDERS)).toEqual([]);
+
+  // Until it is read, the step of another instance could mean this one.
+  const names = google('names', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/names`, labels: { sql: 'second' } });
+  const name = `${PROJECT}/instances/{{ steps.names.resource.labels.sql }}`;
+  const others = [names, google('second', 'sqladmin.instances.ensure', { name })];
+  const cloud = await applied();
+  await applySteps(cloud, others);
+  expect(await sentWithEntry(cloud, others)).toEqual([]);
 });
 
 it("keeps it if the instance's step in another playbook has protect: true", async () => {
@@ -67,6 +75,12 @@ it("keeps it if the instance's step in another playbook has protect: true", asyn
   cloud.write({ name: 'team', defaults: { stack: 'prod' }, steps: [kept] }, 'team.yaml');
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, team.yaml]\n');
   expect(await sentWithEntry(cloud, [instance()])).not.toContain('orders');
+});
+
+it("keeps it if only another stack has applied the instance's step", async () => {
+  const cloud = await openProjectWith([instance()], { stack: 'data' });
+  await applySteps(cloud, [database()]);
+  expect(await sentWithEntry(cloud, [instance()])).toEqual([]);
 });
 
 it('frees no user of the instance', async () => {

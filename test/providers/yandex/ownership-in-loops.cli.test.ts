@@ -91,12 +91,26 @@ it.each([
   expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
 });
 
-it('replaces no grant with one that any of the other positions owns', async () => {
-  const cloud = await openConverged([grants(users('bert', 'carl', 'dora'))]);
-  declareWorkflow(cloud, [grants(users('carl', 'dora'))]);
-  expect(stepAt((await cloud.plan('--replace', 'grant[0]')).plan, 'grant[0]').diagnostics).toMatchObject([
-    { code: 'NOT_REPLACEABLE', hint: expect.stringContaining('a key') },
+it('replaces no element with one that any of the other positions owns, even if that is edited too', async () => {
+  const zone = ensure('zone', 'dns.zone', { zone: 'shop.example', visibility: 'public' });
+  const record = { name: 'shop.example', type: '{{ iter.it.type }}', data: ['{{ iter.it.data }}'] };
+  const records = (...elements: object[]) =>
+    ensure('record', 'dns.record_set', { ...record, dns_zone_dependency: 'zone' }, elements);
+  const cloud = await openConverged([
+    grants(users('bert', 'carl', 'dora')),
+    zone,
+    records({ type: 'A', data: '192.0.2.1' }, { type: 'TXT', data: 'old' }),
   ]);
+  declareWorkflow(cloud, [
+    grants(users('carl', 'dora')),
+    zone,
+    records({ type: 'AAAA', data: '2001:db8::1' }, { type: 'A', data: '192.0.2.2' }),
+  ]);
+  const { plan } = await cloud.plan('--replace', 'grant[0]', '--replace', 'record[0]');
+  for (const address of ['grant[0]', 'record[0]'])
+    expect(stepAt(plan, address).diagnostics).toMatchObject([
+      { code: 'NOT_REPLACEABLE', hint: expect.stringContaining('a key') },
+    ]);
 });
 
 it('replaces a grant whose element was edited in place, and names the role that is lost', async () => {

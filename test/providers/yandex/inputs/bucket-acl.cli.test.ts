@@ -313,6 +313,8 @@ describe('the account', () => {
     declareServices(cloud, steps);
     await cloud.applied();
     expect(await textOf(cloud, 'plan', '--replace', 'saver')).toMatch(/use it: Object Storage bucket/);
+    declareServices(cloud, { ...steps, logs: ['storage.bucket', { name: 'acme-logs', ...WRITABLE }] });
+    expect(stepAt((await cloud.plan('--replace', 'saver')).plan, 'saver').change).toBe('blocked');
     declareServices(cloud, only(steps, 'dumps'));
     expect(await textOf(cloud, 'plan', '--prune')).toContain('saver: held');
   });

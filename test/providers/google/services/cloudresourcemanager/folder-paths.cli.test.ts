@@ -9,6 +9,7 @@ import {
   stepAt,
 } from '../../../../support/cloud/google.ts';
 import { folder, google, grant, type Step } from '../../../../support/cloud/playbooks.ts';
+import { Stacks } from '../../../../support/cloud/stacks.ts';
 
 const URN = 'google:cloudresourcemanager:folder:';
 const PROD = 'folders/by-display-name/prod';
@@ -292,11 +293,16 @@ describe("a folder below another playbook's folder", () => {
   });
 });
 
-it('forgets neither of two folders that a path may mean', async () => {
+it('forgets neither of two folders that a path may mean, unless the log has one under that path', async () => {
   const folders = ['dev', 'prod'].map((displayName, at) => ({ id: `1${at}`, displayName, parent: ORG }));
   const cloud = await openCloudInside({ seed: { ...SEED, folders } });
   const shops = folders.map(({ id }) => folder(`in_${id}`, { parent: `folders/${id}`, display_name: 'shop' }));
   write(cloud, 'teams', shops);
   await carryOut(cloud, 'apply', 'teams.yaml');
   expectExit(await cloud.run(['forget', `${URN}${PROD}/shop`]), 5);
+
+  const [ofDev, ofProd, path] = [`${URN}folders/10/shop`, `${URN}folders/11/shop`, `${URN}${ORG}/prod/shop`];
+  new Stacks(cloud).rewriteFacts((fact) => (fact.urn === ofProd ? { ...fact, urn: path } : fact));
+  await cloud.confirm('forget', path);
+  expect(await owned(cloud, 'teams')).toEqual([ofDev]);
 });
