@@ -35,7 +35,11 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
   if (deletion === null || owned === null) throw new TypeError(`${run.address} replaces no owned resource`);
   const declared = await whyIdentityStays(context, run, owned);
-  if (declared !== null) return [declared];
+  if (declared !== null) {
+    // If a loop's elements have only shifted, the remedy is to give them keys, and not a new identity.
+    const moved = await whyOnlyMoved(context, run, owned);
+    return moved.length > 0 ? moved : [declared];
+  }
   const live = await readLiveGuards(run.ownership, [{ owned, open: () => context.open(run.item) }], context.sessionOf);
   const instead = await insteadOfReplacement(context, run);
   // The usual hint of an impossible delete is to give the resource up, but this step stays.
