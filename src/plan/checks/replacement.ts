@@ -34,12 +34,8 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   const { deletion } = run;
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
   if (deletion === null || owned === null) throw new TypeError(`${run.address} replaces no owned resource`);
-  const declared = await whyIdentityStays(context, run, owned);
-  if (declared !== null) {
-    // If a loop's elements have only shifted, the remedy is to give them keys, and not a new identity.
-    const moved = await whyOnlyMoved(context, run, owned);
-    return moved.length > 0 ? moved : [declared];
-  }
+  const declared = await whyStillDeclared(context, run, owned);
+  if (declared.length > 0) return declared;
   const live = await readLiveGuards(run.ownership, [{ owned, open: () => context.open(run.item) }], context.sessionOf);
   const instead = await insteadOfReplacement(context, run);
   // The usual hint of an impossible delete is to give the resource up, but this step stays.
@@ -60,10 +56,18 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
 
 /** The errors of `whyNotReplaced` that need no further read, for the hint of a step that asks for no replacement. */
 export async function knownRefusals(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
-  const declared = await whyIdentityStays(context, run, owned);
-  if (declared !== null) return [declared];
+  const declared = await whyStillDeclared(context, run, owned);
+  if (declared.length > 0) return declared;
   const live = new Map(run.live === null ? [] : [[run.ownership.keyOf(owned.urn), liveFields(run.live)]]);
   return [...(await whyStays(context, run, owned, { live, dependants: [] })), ...whyTiedToId(run)];
+}
+
+/** The error if another step declares the old resource. In a loop that has only shifted, the remedy is to give keys. */
+async function whyStillDeclared(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const declared = await whyIdentityStays(context, run, owned);
+  if (declared === null) return [];
+  const moved = await whyOnlyMoved(context, run, owned);
+  return moved.length > 0 ? moved : [declared];
 }
 
 type Dependant = Placed & Pick<Owned, 'step'>;

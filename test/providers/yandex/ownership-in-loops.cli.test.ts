@@ -82,6 +82,8 @@ it.each([
 ])('replaces no grant that only moved when %s', async (_, elements, addresses) => {
   const cloud = await openConverged([grants(users('bert', 'carl'))]);
   declareWorkflow(cloud, [grants(elements)]);
+  const unasked = (await cloud.plan()).plan;
+  for (const address of addresses) expect(stepAt(unasked, address).diagnostics[0]?.hint).toContain('a key');
   const { plan } = await cloud.plan('--prune', ...addresses.flatMap((address) => ['--replace', address]));
   for (const address of addresses)
     expect(stepAt(plan, address)).toMatchObject({
