@@ -9,7 +9,7 @@ import type { Resource } from '../model/resource.ts';
 import { logicalIdIn } from './logical-id.ts';
 import { isSameKey, namesOf, unlikeNew } from './read.ts';
 
-/** A key that Google created more than this long after the intent may be somebody else's. */
+/** A key that Google created more than this long before or after the intent may be somebody else's. */
 const CREATE_WINDOW_MS = 60_000;
 
 /** The step's newest key, with the log's knowledge of it. */
@@ -42,7 +42,7 @@ function ofUnansweredCreate(resource: Resource, { interrupted, urnsOf }: Target,
   const [made] = appeared;
   if (made === undefined) return null;
   const createdAt = Date.parse(textAt(made.body, resource.rules.secrets.issued?.createdAt ?? ''));
-  const isProven = appeared.length === 1 && createdAt <= at + CREATE_WINDOW_MS;
+  const isProven = appeared.length === 1 && Math.abs(createdAt - at) <= CREATE_WINDOW_MS;
   return isProven ? { id: made.name, memory, applied: intended.desired } : unproven(intended.urn, appeared);
 }
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import {
   account,
@@ -173,6 +173,21 @@ describe('a create without an answer', () => {
     expect(await refusalOf(cloud, 'key')).toMatchObject({
       code: 'OUTCOME_UNKNOWN',
       hint: expect.stringContaining(later),
+    });
+  });
+
+  it("does not take somebody's older key, which the list had lacked, for its own", async () => {
+    const cloud = await withStoredKey();
+    cloud.declare(storedKey(2));
+    cloud.emulator.addFault({ method: 'POST', path: '/keys', nth: 1, action: { kind: 'reset' } });
+    // The request is sent ten minutes after the other key's creation time.
+    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 600_000, shouldAdvanceTime: true });
+    const { report } = await cloud.converge().finally(() => vi.useRealTimers());
+    expect(stepAt(report, 'key').outcome).toBe('uncertain');
+    const older = await strangersKey(cloud);
+    expect(await refusalOf(cloud, 'key')).toMatchObject({
+      code: 'OUTCOME_UNKNOWN',
+      hint: expect.stringContaining(older),
     });
   });
 });
