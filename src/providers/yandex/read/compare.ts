@@ -251,11 +251,17 @@ export function undeclaredOf(
       ...watched?.(objectOf(desired)),
     };
     const ofAcl = acl?.watched(fields, objectOf(desired));
-    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...ofAcl?.values, ...others });
+    // A declared address implies `nat`, so its loss is reported once, as a change of `address_id`.
+    const implied = objectOf(desired)['address_id'] && 'nat' in fields ? { nat: true } : {};
+    const watchedFields = withoutCredentials({
+      ...Object.fromEntries(values),
+      ...implied,
+      ...ofAcl?.values,
+      ...others,
+    });
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
-    const implied = objectOf(desired)['address_id'] ? { nat: true } : {};
     const find = undeclaredAmong(
       watchedFields,
       [...choices, ...(ofAcl?.choices ?? [])],
@@ -264,7 +270,7 @@ export function undeclaredOf(
     );
     const undo = undoOf(all, watchedFields);
     return {
-      ...withKeyRing(find({ ...objectOf(desired), ...ofAcl?.declared, ...implied, metadata: items })),
+      ...withKeyRing(find({ ...objectOf(desired), ...ofAcl?.declared, metadata: items })),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
       // An older baseline's `acl` shows whether somebody has emptied `grants`.
       withoutInput: Object.keys({ ...watchedSettings, ...ofAcl?.values }),
