@@ -1,7 +1,7 @@
 // The part of an update that changes a machine's public address.
 
 import { furtherParts, staleBecause } from '../../../core/changes/changed-since-plan.ts';
-import { advice, sentence } from '../../../core/command-hints.ts';
+import { advice, onRealCloud, sentence } from '../../../core/command-hints.ts';
 import { causeOf, DiagnosticError, failure, withLead } from '../../../core/diagnostics.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Words } from '../kind-types.ts';
@@ -38,8 +38,9 @@ export function adviseToStart({ id, status }: Live, sent: Words, error: unknown)
   if (!isOfAddress || status !== 'STOPPED' || !(error instanceof DiagnosticError)) throw error;
   const why = causeOf(error);
   if (why.response === undefined || why.reason === 'denied') throw error;
-  const start = `The machine is stopped, which may be the cause. Start it, and plan again: yc compute instance start --id ${id}.`;
-  throw new DiagnosticError([{ ...why, hint: advice`${start} ${why.hint ?? ''}` }]);
+  const start = onRealCloud(`yc compute instance start --id ${id}`);
+  const hint = advice`The machine is stopped, which may be the cause. Start it, and plan again: ${start}. ${why.hint ?? ''}`;
+  throw new DiagnosticError([{ ...why, hint }]);
 }
 
 /**
