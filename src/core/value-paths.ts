@@ -120,6 +120,18 @@ export function dottedPath(keys: Keys): string {
   return fieldKeys(keys).join('.');
 }
 
+/** The dotted path with a dot before each key, for a pattern that must match whole keys: `.containers.image`. */
+export function anchoredPath(keys: Keys): string {
+  return fieldKeys(keys)
+    .map((key) => `.${key}`)
+    .join('');
+}
+
+/** `['ports', '0']` gives `ports`. Empty if there is no such key. */
+export function lastField(keys: Keys): string {
+  return fieldKeys(keys).at(-1) ?? '';
+}
+
 /**
  * The member that `keys` lead to, or undefined if any of the keys is missing. Inherited members don't count, because a
  * map's key may be `constructor`.

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../src/core/secrets/secret.ts';
 import {
+  anchoredPath,
   dottedPath,
   eachLeafBelow,
   elementAtEnd,
@@ -12,6 +13,7 @@ import {
   isBelow,
   isRelated,
   itemsAt,
+  lastField,
   mapLeaves,
   memberAt,
   pathKeys,
@@ -35,6 +37,12 @@ it('takes fields and elements to be below a path, and no longer name', () => {
   expect(paths.filter((path) => isAtOrBelow(path, 'disk'))).toEqual(paths.slice(0, 3));
   expect(paths.filter((path) => isBelow(path, 'disk'))).toEqual(paths.slice(1, 3));
   expect(paths.filter((path) => isRelated(path, 'disk.size'))).toEqual(paths.slice(0, 2));
+});
+
+it('leaves out the positions in an anchored path, and in the last field', () => {
+  const keys = ['containers', '0', 'args', '12'];
+  expect([anchoredPath(keys), lastField(keys)]).toEqual(['.containers.args', 'args']);
+  expect([anchoredPath(['0']), lastField(['0'])]).toEqual(['', '']);
 });
 
 describe('a path through elements whose names have dots and brackets', () => {

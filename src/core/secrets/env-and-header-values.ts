@@ -2,7 +2,16 @@
 // a live value is shown only if the playbook has declared it. The same holds for arguments and commands, and for
 // payloads: request bodies, messages and scripts.
 
-import { eachLeafBelow, fieldKeys, isPosition, type Keys, mapLeaves, memberAt, placeText } from '../value-paths.ts';
+import {
+  anchoredPath,
+  eachLeafBelow,
+  fieldKeys,
+  isPosition,
+  type Keys,
+  mapLeaves,
+  memberAt,
+  placeText,
+} from '../value-paths.ts';
 import { holdsHidden, REDACTED } from '../values/redaction-marks.ts';
 import { type Json, once } from '../values/value.ts';
 import type { Rendered } from './secret.ts';
@@ -144,13 +153,6 @@ export function innerValuesIn(root: Json): readonly NamedValue[] {
   return found;
 }
 
-/** The keys as a dotted path with a leading dot, and without list positions. */
-function pathOf(keys: Keys): string {
-  return fieldKeys(keys)
-    .map((key) => `.${key}`)
-    .join('');
-}
-
 /**
  * The paths (`keys`) of the request bodies, messages and scripts in `live` whose field none of the `declared` objects
  * sets. A field that is declared with another text is not returned.
@@ -158,11 +160,11 @@ function pathOf(keys: Keys): string {
 export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): readonly Pick<NamedValue, 'keys'>[] {
   const found: { keys: Keys }[] = [];
   eachLeafBelow(live, mayHoldPayload, (leaf, keys) => {
-    if (typeof leaf === 'string' && leaf !== '' && PAYLOAD.test(pathOf(keys))) found.push({ keys });
+    if (typeof leaf === 'string' && leaf !== '' && PAYLOAD.test(anchoredPath(keys))) found.push({ keys });
   });
   if (found.length === 0) return found;
-  const known = new Set(declared.flatMap((fields) => undeclaredPayloads(fields).map(({ keys }) => pathOf(keys))));
-  return found.filter(({ keys }) => !known.has(pathOf(keys)));
+  const known = new Set(declared.flatMap((fields) => undeclaredPayloads(fields).map(({ keys }) => anchoredPath(keys))));
+  return found.filter(({ keys }) => !known.has(anchoredPath(keys)));
 }
 
 /**
@@ -173,7 +175,7 @@ export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): re
 export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' || leaf === '') return false;
   const named = namedValueAt(root, keys);
-  return named === null ? PAYLOAD.test(pathOf(keys)) : SCRIPT_NAME.test(named.name) || leaf.trim().includes('\n');
+  return named === null ? PAYLOAD.test(anchoredPath(keys)) : SCRIPT_NAME.test(named.name) || leaf.trim().includes('\n');
 }
 
 /**
@@ -271,6 +273,6 @@ const NAMED = {
  */
 const INNER = {
   findIn: innerValuesIn,
-  identityOf: ({ keys, text }: NamedValue) => `${pathOf(keys)}\n${text.trim()}`,
+  identityOf: ({ keys, text }: NamedValue) => `${anchoredPath(keys)}\n${text.trim()}`,
   wordOf: withoutOption,
 };

@@ -13,7 +13,7 @@ import {
   redactedPlaces,
 } from '../../core/secrets/secret-keys.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { eachLeaf, fieldKeys, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/value-paths.ts';
+import { anchoredPath, eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/value-paths.ts';
 import { isHidden, isNamedMark, namedMark, REDACTED } from '../../core/values/redaction-marks.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';
 import { withRecordedDiagnostics } from './diagnostics.ts';
@@ -65,6 +65,7 @@ export class Concealer {
   readonly #names: ReadonlyMap<Rendered | undefined, string>;
   /** The strings that the playbook declares or its stacks have applied, and that are no secret. Google trims some. */
   readonly #public: ReadonlySet<string>;
+  /** Without the indexes of lists, because a live list may have another order. */
   readonly #secretPaths: readonly string[];
 
   constructor({ steps, stacks, env }: RecordedPlaybook, log: LogSnapshot) {
@@ -88,7 +89,7 @@ export class Concealer {
     );
     const dropped = owned.flatMap(({ memory }) => memory?.dropped ?? []).filter(({ secret }) => secret);
     const droppedPaths = dropped.map(({ path }) => `.${withoutPositions(path)}`);
-    this.#secretPaths = [...new Set([...places.map(pathOf), ...droppedPaths])];
+    this.#secretPaths = [...new Set([...places.map(anchoredPath), ...droppedPaths])];
     this.log = this.#concealLog({ ...log, owned }, stacks);
     this.env = shownVariables(env, steps, [...inputs].flatMap(textsOf));
   }
@@ -135,7 +136,7 @@ export class Concealer {
   #mayBeSecret(leaf: Rendered, body: Json, keys: Keys): boolean {
     if (typeof leaf !== 'string' || leaf === '' || this.isPublic(leaf)) return false;
     if (namedValueAt(body, keys) !== null || isCredentialText(leaf)) return true;
-    const path = pathOf(keys);
+    const path = anchoredPath(keys);
     return isFreeForm(leaf, path) || this.#secretPaths.some((secretPath) => `${path}.`.includes(`${secretPath}.`));
   }
 }
@@ -155,13 +156,6 @@ export function restorer(steps: readonly Step[]): (recorded: Json) => Json {
   const values = new Map<Rendered, Json>(namedSecrets(steps));
   return (recorded) =>
     mapLeaves(recorded, (leaf) => (isNamedMark(leaf) ? (values.get(leaf) ?? REDACTED) : leaf)) as Json;
-}
-
-/** Without the indexes of lists, because a live list may have another order. */
-function pathOf(keys: Keys): string {
-  return fieldKeys(keys)
-    .map((key) => `.${key}`)
-    .join('');
 }
 
 function leavesOf(value: Json): readonly Rendered[] {

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { fieldKeys } from '../../../core/value-paths.ts';
+import { lastField } from '../../../core/value-paths.ts';
 import {
   isUnknown,
   type Reference,
@@ -78,7 +78,7 @@ function leavesWhere(fits: (value: Value) => boolean, value: Value, path: Path =
 
 /** The API tables don't mark links. So every text field counts, except ids, free text and the entries of maps. */
 function wantsLink(resourceType: string, path: Path): boolean {
-  const key = fieldKeys(path).at(-1) ?? '';
+  const key = lastField(path);
   const collection = GENERIC_KINDS.named(resourceType)?.api.collections()[0];
   if (collection === undefined) return WRITTEN_OUT_LINKS.includes(key);
   const field = path.reduce(

@@ -3,7 +3,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { isOfSamePlaybook, type Step } from '../../../core/steps/step.ts';
-import { fieldKeys } from '../../../core/value-paths.ts';
+import { lastField } from '../../../core/value-paths.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS } from '../actions.ts';
@@ -66,7 +66,7 @@ function namesakeElsewhere(step: Step, short: ShortName, { byAddress, byId }: De
 }
 
 function placeConflict(step: Step, { path }: ShortName, { name, other }: Namesake): Diagnostic {
-  const key = fieldKeys(path).at(-1);
+  const key = lastField(path);
   const line = key === path.at(-1) ? `${key}: ${nameOf(other)}` : `${nameOf(other)} in ${key}`;
   const detail = `"${path.join('.')}" is a short name, and means ${name}. But step "${other.step.address}" has that name as ${nameOf(other)}.`;
   const hint =

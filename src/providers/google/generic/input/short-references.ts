@@ -1,7 +1,7 @@
 // Completes the short names in the fields that refer to other resources, such as `network: web`.
 
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
-import { fieldKeys, withValue } from '../../../../core/value-paths.ts';
+import { lastField, withValue } from '../../../../core/value-paths.ts';
 import { isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
@@ -60,7 +60,7 @@ function completed({ value, reference, path }: Referring, own: string, referrer:
   const [target] = meant;
   // A result may also be a full name, which needs neither a kind nor a place.
   if (target === undefined || (from !== undefined && meant.length > 1)) return value;
-  const key = fieldKeys(path).at(-1) ?? '';
+  const key = lastField(path);
   const field = `"${path.join('.')}"`;
   if (meant.length > 1) {
     const detail = `The short name "${id}" in ${field} could mean one of several kinds: ${meant.map((one) => one.word).join(', ')}.`;

@@ -1,7 +1,7 @@
 // Checks that an import is complete. It compares the provider's arguments with a translation's result, and knows none
 // of the translation's rules.
 
-import { eachLeaf, fieldKeys, isAtOrBelow } from '../../../../core/value-paths.ts';
+import { eachLeaf, isAtOrBelow, lastField } from '../../../../core/value-paths.ts';
 import type { Argument } from '../../../kit/terraform/arguments.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import {
@@ -121,7 +121,7 @@ function outerPaths(path: readonly string[]): (readonly string[])[] {
 
 /** A scalar with the name of its attribute, field or entry, normalised so that Terraform's form equals the API's. */
 export function pairOf(keys: readonly string[], value: unknown): string {
-  return `${folded(fieldKeys(keys).at(-1) ?? '')}=${String(value)}`;
+  return `${folded(lastField(keys))}=${String(value)}`;
 }
 
 function pairsIn(steps: readonly TranslatedStep[]): ReadonlySet<string> {

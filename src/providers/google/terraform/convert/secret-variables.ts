@@ -1,6 +1,6 @@
 import { isHeldBack } from '../../../../core/secrets/credential-texts.ts';
 import { isNamedLikeSecret } from '../../../../core/secrets/secret-keys.ts';
-import { elementName, fieldKeys, type Keys, mapLeaves, memberAt, placeText } from '../../../../core/value-paths.ts';
+import { elementName, type Keys, lastField, mapLeaves, memberAt, placeText } from '../../../../core/value-paths.ts';
 import { isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
@@ -18,7 +18,7 @@ import { WRITTEN_TYPES } from '../service-rules.ts';
 
 /** The name of the field or pair that holds the leaf. */
 export function leafName(input: JsonObject, keys: Keys): string {
-  const key = fieldKeys(keys).at(-1) ?? '';
+  const key = lastField(keys);
   return (key === 'value' && elementName(memberAt(input, keys.slice(0, -1)))) || key;
 }
 
