@@ -59,8 +59,10 @@ export async function applyPlaybook(ports: EnginePorts, request: CheckedApply): 
   const publishers = (prepared.playbook.publishers ?? []).map(({ stack }) => stack);
   const stacks = [...stacksToLock(prepared), ...publishers, ...takeOver];
   const result = await journal.locked(stacks, async () => {
-    const end = await applyLocked(ports, request, prepared, journal);
-    const success = end.kind === 'applied' && (await request.successOf?.({ ...end.report, head: null }));
+    const log = await journal.read();
+    const end = await applyLocked({ ports, request, prepared, journal, log });
+    if (end.kind === 'refused') return withBrokenLeases(end, log);
+    const success = await request.successOf?.({ ...end.report, head: null });
     if (success) journal.endWith(successRow(success));
     return end;
   });
@@ -108,21 +110,21 @@ interface Executed {
 }
 
 /** Plans again, refuses a plan that is not the confirmed one or may not run, executes it, and reports. */
-async function applyLocked(ports: EnginePorts, request: CheckedApply, prepared: Prepared, journal: Journal) {
-  const log = await journal.read();
+async function applyLocked(locked: LockedApply) {
+  const { ports, request, prepared, journal, log } = locked;
   const outdated = request.verb === 'destroy' ? [] : changedNeeds(prepared, log.stackRows);
   if (outdated.length > 0) return refusal(outdated);
 
-  const apply = await planAgain({ ports, request, prepared, journal, log });
+  const apply = await planAgain(locked);
   const stale = checkConfirmation(request, apply.planned, apply.begun);
   const missing = stale === null ? missingPayloads(apply.runs) : [];
-  if (missing.length > 0) return withBrokenLeases(refusal(missing), log);
+  if (missing.length > 0) return refusal(missing);
   await recordInterruptedRequests(apply);
 
   const refused = (await refusalByCaller(apply)) ?? stale ?? refusalByPolicy(apply) ?? (await refusalByGuard(apply));
-  if (refused !== null) return withBrokenLeases(refused, log);
+  if (refused !== null) return refused;
   const checked = await checkApisAndPreflight(apply);
-  if (checked.kind === 'refused') return withBrokenLeases(checked, log);
+  if (checked.kind === 'refused') return checked;
   const { plan } = checked;
   if (plan.digest === request.confirm) await request.keepPlan({ plan, digestInput: apply.planned.digestInput });
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { PlanResult } from '../../src/plan/engine-ports.ts';
 import { boxFact, digestOf, House, outcomesOf, refusalOf } from '../support/in-memory/house.ts';
@@ -23,6 +23,17 @@ test('names a live field that changed since the review, with its old and new val
   expect(refusal.differences).toEqual([{ address: 'alpha', field: 'actual.title', then: 'was', now: 'moved' }]);
   expect(house.cloud.writes).toEqual([]);
   expect(house.log.rows).toEqual([]);
+});
+
+test('a refusal tells of the expired lease that the apply has broken', async () => {
+  const house = houseWithAlpha();
+  const confirm = digestOf(await house.plan(PLAYBOOK));
+  house.cloud.addBox('beta');
+  const log = await house.log.read('cloud');
+  const broken = diagnostic('LEASE_EXPIRED', 'The lease had expired, and was broken.');
+  vi.spyOn(house.log, 'read').mockResolvedValue({ ...log, diagnostics: [broken] });
+  const { diagnostics } = refusalOf(await house.apply(PLAYBOOK, { confirm }));
+  expect(diagnostics.map(({ code }) => code)).toEqual(['DIGEST_STALE', 'LEASE_EXPIRED']);
 });
 
 test('names the etag when an unmanaged field of a resource to delete has changed', async () => {
