@@ -99,7 +99,7 @@ interface ReplacementAdvice {
   readonly isLowered?: boolean;
   /** For a refused replacement: the hint has the reason too, so another diagnostic can take it without a lead. */
   readonly hasCompleteHint?: boolean;
-  /** For a refused replacement: the hint advises a successor, so no other obstacle to the delete is worth ending. */
+  /** The hint advises a successor. No other obstacle to the delete is then worth ending, and no hint need repeat it. */
   readonly advisesSuccessor?: boolean;
 }
 

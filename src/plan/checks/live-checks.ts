@@ -37,11 +37,13 @@ export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[
  * cloud could make the change, and only infra has no method for it.
  */
 function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): readonly Diagnostic[] {
-  const hint = run.ownership.hasTrait(run.item.spec, 'isGrant')
+  const isGrant = run.ownership.hasTrait(run.item.spec, 'isGrant');
+  const replacement = { lead: 'Or', advisesSuccessor: isGrant };
+  const hint = isGrant
     ? advice`Give the step ${stepEdit(NEW_LOGICAL_ID)}${unlessPruning(', and plan with --prune')}: the new role then comes first.`
     : KEEP_LIVE_VALUE;
   return errors.map((found) =>
-    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replacement: { lead: 'Or' } } : found,
+    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replacement } : found,
   );
 }
 

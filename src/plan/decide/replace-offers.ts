@@ -55,11 +55,14 @@ interface Ways {
   readonly hints: readonly Hint[];
   /** `complete` hints say themselves why the resource stays, and `bare` ones don't. `instead` is the provider's advice. */
   readonly sort: 'complete' | 'bare' | 'instead';
+  /** The only way is to create a successor beside the resource. */
+  readonly isBySuccessor?: boolean;
 }
 
 /** The diagnostic's hint with the offer of a replacement. If that would be refused, with the ways past the refusals. */
-function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint {
+function hintWith(context: PlanContext, { hints, sort, isBySuccessor }: Ways, run: StepRun, found: Diagnostic): Hint {
   const own = found.hint ?? '';
+  if (isBySuccessor && advisesSuccessor(found)) return own;
   const noun = run.item.spec.words?.noun ?? 'resource';
   // A reverted commit lowers a value far more often than a wish to start again.
   if (found.replacement?.isLowered && hints.length > 0 && withoutData(run) !== '')
@@ -107,7 +110,11 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Way
   const ways = [...further.flatMap((one) => [one.detail, one.hint]), ...known.map(({ hint }) => hint)];
   const isComplete =
     further.length === 0 && known.find(({ hint }) => hint !== null)?.replacement?.hasCompleteHint === true;
-  return { hints: distinctHints(ways.filter((way) => way !== null)), sort: isComplete ? 'complete' : 'bare' };
+  return {
+    hints: distinctHints(ways.filter((way) => way !== null)),
+    sort: isComplete ? 'complete' : 'bare',
+    isBySuccessor: known.length > 0 && known.every(advisesSuccessor),
+  };
 }
 
 /**

@@ -53,6 +53,13 @@ describe('a grant whose role is edited', () => {
     expect(await planOf('plan --stack cart')).toMatch(/NOT_REPLACEABLE.*step kept/);
   });
 
+  test('gets the advice of a new logical_id once', async () => {
+    const { declareIn, planOf } = await openStacks(grant('viewer'));
+    declareIn('pay', grant('viewer'));
+    declareIn('cart', grant('auditor'));
+    expect((await planOf('plan --stack cart')).match(/another logical_id/g)).toHaveLength(1);
+  });
+
   test.each([
     ['viewer', 5, []],
     ['vpc.user', 0, ['remove', 'add']],
