@@ -57,7 +57,8 @@ export async function update(write: YcWrite): Promise<WriteResult> {
       reservedIp,
     });
   };
-  if (commandsFrom(before).length === 0 && !write.isResumed)
+  const commands = commandsFrom(before);
+  if (commands.length === 0 && !write.isResumed)
     return { kind: 'noop', id, resource: resourceOf(before), readiness: readinessOf(before) };
 
   const checkBetween = async (live: Live, next: Words) => {
@@ -75,8 +76,8 @@ export async function update(write: YcWrite): Promise<WriteResult> {
       throw error;
     }
   };
-  if (commandsFrom(before).some((words) => words.includes(REMOVE_ADDRESS))) await checkRemovedAddress(write, before);
-  const addsAddress = commandsFrom(before).some((words) => words.includes(ADD_ADDRESS));
+  if (commands.some((words) => words.includes(REMOVE_ADDRESS))) await checkRemovedAddress(write, before);
+  const addsAddress = commands.some((words) => words.includes(ADD_ADDRESS));
   const answered = await sendAll(write, before, commandsFrom, checkBetween).catch((error: unknown) =>
     addsAddress ? sayIfWithoutAddress(write, id, error) : Promise.reject(error),
   );
