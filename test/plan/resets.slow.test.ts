@@ -120,6 +120,7 @@ function pathsIn({ diff, leaves }: Step): readonly string[] {
 const SHOWN_AS: Readonly<Record<string, string>> = {
   security_group_ids: 'security_group_id',
   network_ids: 'network_id',
+  nat: 'address_id',
   os_login: 'metadata.enable-oslogin',
   serial_port: 'metadata.serial-port-enable',
   docker_compose_sha256: 'metadata.docker-compose',
