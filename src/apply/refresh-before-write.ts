@@ -1,6 +1,7 @@
 import { departureFrom, furtherLosses, furtherParts } from '../core/changes/changed-since-plan.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
 import type { WriteContext } from '../plan/checks/check-type.ts';
 import { whyNotSent } from '../plan/checks/run-checks.ts';
@@ -159,7 +160,9 @@ async function decideAgain(execution: Execution, run: StepRun, desired: ValueObj
 async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
   const isUncached = run.issuesKey || hasEdge(run.item, 'sharedResource');
   const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
-  const target = await resolveNames(session, { ...run.target, desired, readsAlone: true });
+  // Without `interrupted`, a machine that an earlier run left stopped would count as stopped on purpose.
+  const { interrupted } = run;
+  const target = await resolveNames(session, { ...run.target, desired, interrupted, readsAlone: true });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;
   now.dependencies = run.dependencies;
@@ -206,7 +209,10 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
   const [before, after] = [run.live, now.live];
   if (before === null || after === null || before === after) return null;
   if (now.issuesKey !== run.issuesKey) return 'its keys have changed';
-  const departure = departureFrom({ change: run.write, observation: before }, after);
+  const departure = departureFrom({ change: run.write, observation: before }, after, {
+    // A key that this run has made under the old one's name voids the record of what the resource was sent.
+    hasMoved: ({ field }) => field === SOURCES && run.storesNewKey,
+  });
   if (departure !== null) return departure.words;
   if (run.change === 'update' && emptiedFields(run).length > 0)
     return furtherParts(run.assessment.lostParts, now.assessment.lostParts)?.words ?? null;

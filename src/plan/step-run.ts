@@ -233,6 +233,8 @@ export class StepRun {
   /** The provider's assessment of the step's write. Empty if the step proposes none. */
   assessment: Assessment = NO_OBJECTION;
   history: Target['history'];
+  /** The earlier run's write that the plan's read took into account. */
+  interrupted: Target['interrupted'] = null;
   entries: Target['entries'];
   sparedEntries: Target['sparedEntries'];
   /** When the resource was last read, in milliseconds since the epoch. */

@@ -102,7 +102,10 @@ function unplannedFields(planned: Change, now: Change, { hasMoved = () => false 
     planned.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
   const unplanned = Object.entries(now.diff).filter(([field, { desired, actual }]) => {
     const reviewed = planned.normalized[field] ?? null;
-    if (jsonEquals(reviewed, now.normalized[field] ?? null) || isBetween(reviewed, desired, actual)) return false;
+    const live = now.normalized[field] ?? null;
+    // A cloud may leave out a list that has lost its last element.
+    const isAsReviewed = jsonEquals(reviewed, live) || jsonEquals(reviewed, live ?? []);
+    if (isAsReviewed || isBetween(reviewed, desired, actual)) return false;
     const leaves = now.leaves.filter((leaf) => leaf.field === field);
     const values = leaves.length > 0 ? leaves : [{ field, path: field, actual }];
     return !values.every((value) => wasShown(value) || hasMoved(value));

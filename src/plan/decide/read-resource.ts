@@ -145,6 +145,7 @@ async function observeTarget(
     desired: run.desired,
     interrupted: open === undefined ? named.interrupted : { ...named.interrupted, ...trace },
   });
+  run.interrupted = target.interrupted;
   const read = unlessUndecided(observed, trace, provider, target);
   const seen = await withContainersMark(context, run, read);
   if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return { kind: 'auth_rejected', why: seen.why };

@@ -6,7 +6,7 @@ import {
 } from '../../../src/emulator/google/server.ts';
 import type { Folder, Project, StoredPolicy, WorldState } from '../../../src/emulator/google/world/state.ts';
 import { closeAfterwards } from '../opened.ts';
-import { infraInside } from '../program/cli-host.ts';
+import { infraInside, infraSlowly } from '../program/cli-host.ts';
 import { type Ended, ensureBuilt, infra, linesOf, type RunsInfra } from '../program/cli-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { AnyCloud } from './any-cloud.ts';
@@ -54,6 +54,11 @@ export class Cloud extends AnyCloud {
   /** The same cloud and folder with the program in-process, for the set-up and follow-up of a process. */
   get inside(): Cloud {
     return new Cloud(this.emulator, infraInside, this.folder);
+  }
+
+  /** The same cloud and folder, where the plan's reads are old by the time of each write. */
+  get slow(): Cloud {
+    return new Cloud(this.emulator, infraSlowly, this.folder);
   }
 
   async close(): Promise<void> {

@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import * as z from 'zod';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../src/emulator/yc/options.ts';
-import { infraInside } from '../program/cli-host.ts';
+import { infraInside, infraSlowly } from '../program/cli-host.ts';
 import { builtFakeYc, type Ended, infra, ROOT, type RunsInfra } from '../program/cli-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { controlFakeYc, type FakeYcControl } from '../yc-control.ts';
@@ -104,6 +104,11 @@ export class YcCloud extends AnyCloud {
   /** The same cloud and folder with the program and `yc` in-process, for the set-up and follow-up of a process. */
   get inside(): YcCloud {
     return new YcCloud(this.folder, this.tools, this.executable, this.fake, infraInside);
+  }
+
+  /** The same cloud and folder, where the plan's reads are old by the time of each write. */
+  get slow(): YcCloud {
+    return new YcCloud(this.folder, this.tools, this.executable, this.fake, infraSlowly);
   }
 
   /** Writes the gateway, edited. */

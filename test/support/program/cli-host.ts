@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
+import { FRESH_MS } from '../../../src/apply/execution-state.ts';
 import type { Host, OutputStream } from '../../../src/cli/host/host.ts';
 import { runCli } from '../../../src/cli/program.ts';
 import type { SignalName } from '../../../src/library/exit-codes.ts';
@@ -109,4 +110,10 @@ export async function infraInside(
   };
   const { code, stdout, stderr } = await runInfra(argv, host);
   return { code, signal: null, stdout, stderr };
+}
+
+/** The same on a clock that leaps, so that an apply reads each resource again before its write, as on a real cloud. */
+export function infraSlowly(argv: readonly string[], options: SpawnOptions = {}): Promise<Ended> {
+  let leaps = 0;
+  return infraInside(argv, { ...options, now: () => Date.now() + (FRESH_MS + 1) * leaps++ });
 }

@@ -68,6 +68,17 @@ describe("the revision of a key's step", () => {
     ]);
   });
 
+  it('makes one version after a lost response, although the apply reads the key again', async () => {
+    const cloud = await openProject();
+    await calls(cloud, [key({ revision: 1 })]);
+    cloud.declare([ring, key({ revision: 2 })]);
+    cloud.emulator.addFault({ method: 'POST', path: 'cryptoKeyVersions', action: { kind: 'resetAfter' } });
+    expect((await cloud.converge()).code).toBe(7);
+    cloud.emulator.clearFaults();
+    await cloud.slow.applied();
+    expect([(await states(cloud)).length, await primary(cloud)]).toEqual([2, '2']);
+  });
+
   it.each([
     ['cryptoKeyVersions', { kind: 'resetAfter' }],
     ['cryptoKeyVersions', { kind: 'reset' }],

@@ -143,6 +143,15 @@ describe('a change that needs a stopped machine', () => {
     expect((await plan(LARGER, ALLOWED)).change).toBe('none');
   });
 
+  it('finishes a restart although the apply reads the machine again', async () => {
+    const { cloud, plan } = await plain();
+    const { digest } = await plan(LARGER, ALLOWED);
+    refuseOnce(cloud, 'start');
+    await cloud.apply(digest);
+    expectExit(await cloud.slow.apply(digest), 0);
+    expect(await read(cloud)).toMatchObject({ status: 'RUNNING' });
+  });
+
   it('can go back to the old type if the new one does not start', async () => {
     const { cloud, plan, apply } = await plain();
     refuseOnce(cloud, 'start');
