@@ -203,8 +203,9 @@ function appliedValues(definition: ChildKind, target: ChildTarget, { parent, ite
     return candidates.find((values) => shortDigest(values) === markerOf(item)?.spec) ?? {};
   }
   // A namesake in another parent never got the logged values: a restored cluster's user has the backup's password.
-  const loggedParent = parseChildId(definition, target.resourceId)?.parent ?? parent;
-  const sent = loggedParent.id === parent.id ? objectOf(recorded) : {};
+  // The values tell their parent too, because the read before a write has the live id in place of the logged one.
+  const parents = [parseChildId(definition, target.resourceId)?.parent, declaredParent(definition, objectOf(recorded))];
+  const sent = parents.some((one) => one && isId(one.id) && one.id !== parent.id) ? {} : objectOf(recorded);
   if (interrupted?.fact !== undefined)
     return interrupted.operationState === 'succeeded' ? objectOf(interrupted.fact.desired) : sent;
   const isFromFact = !('dependencies' in declaration.options);
