@@ -88,7 +88,7 @@ test.each([false, true])('grants are made and edited in place (reordersGrants: %
 
   cloud.resetRequests();
   expectExit(await destroy(cloud), 0);
-  expect(writesOf(cloud)).toEqual(['storage bucket delete', 'iam service-account delete']);
+  expect(writesOf(cloud).toSorted()).toEqual(['iam service-account delete', 'storage bucket delete']);
 });
 
 test('a step moves between acl and grants, and the plans name what is lost', async () => {
@@ -353,13 +353,13 @@ describe('the account', () => {
     expect((await cloud.json(`why serviceAccount:${id}`)).roles).toMatchObject([{ role: 'read', resource: BUCKET }]);
   });
 
-  test("is deleted by its step after the bucket's", async () => {
+  test("is deleted by its step in one apply with the bucket's", async () => {
     const cloud = await editedTo(withBucket(WRITABLE), {
       saver: ['', {}, { action: 'yandex.iam.service_account.delete' }],
       dumps: ['', {}, { action: 'yandex.storage.bucket.delete' }],
     });
     await cloud.applied();
-    expect(writesOf(cloud)).toEqual(['storage bucket delete', 'iam service-account delete']);
+    expect(writesOf(cloud).toSorted()).toEqual(['iam service-account delete', 'storage bucket delete']);
   });
 });
 
