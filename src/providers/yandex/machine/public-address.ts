@@ -46,10 +46,11 @@ export function lostAddress({ nat }: Live, desired: ValueObject, changed: readon
   if (nat === undefined || !removesAddress(desired, changed)) return [];
   const { ip, address, dnsNames } = nat;
   const gap = 'address_id' in desired ? ', and has none until the new one is added' : '';
+  const records = shortList(dnsNames, dnsNames.length).replace(/\.$/, '');
   const sentences = [
     `The machine loses its public address${ip && ` ${ip}`}${gap}.`,
     ...(ip === '' ? [] : [fateOf(address)]),
-    ...(dnsNames.length === 0 ? [] : [`These DNS records go with it: ${shortList(dnsNames, dnsNames.length)}.`]),
+    ...(dnsNames.length === 0 ? [] : [`These DNS records go with it: ${records}.`]),
   ];
   return [diagnostic('INTERRUPTS', sentences.join(' '))];
 }

@@ -230,7 +230,7 @@ describe('the plan', () => {
     );
     const { said, dangers } = await planOf(cloud, site(ONE));
     expect(said).toContain(
-      'If that address is dynamic, it is gone for good. These DNS records go with it: a.example., b.example.',
+      'If that address is dynamic, it is gone for good. These DNS records go with it: a.example., b.example. ',
     );
     expect(dangers).not.toContain('public-access');
   });
