@@ -49,6 +49,7 @@ function play(drawn: Story, count: (what: string) => void): Promise<void> {
 
 const merging = (...edits: Edit[]): Event => ({ kind: 'open', edits, mergesAtOnce: true });
 const APPROVE: Event = { kind: 'approve', pick: 0 };
+const REPEAT: Event = { kind: 'repeat', pick: 0 };
 const payNeeds = (needed: 'net' | 'cart'): Edit => ({ kind: 'need', stack: 'pay', needed });
 
 /** The sequences that have found a fault. After their events, the second job that waits is approved first. */
@@ -73,6 +74,7 @@ const KNOWN: readonly Story[] = [
     layout: TWO_JOBS,
     events: [merging(payNeeds('net'), payNeeds('cart')), APPROVE, merging({ kind: 'output', stack: 'net' }), APPROVE],
   },
+  { layout: TWO_JOBS, events: [merging({ kind: 'output', stack: 'net' }), APPROVE, REPEAT] },
 ].map((known) => ({ ...known, lastPicks: [1] }));
 
 const SEQUENCES = 2000;

@@ -47,9 +47,7 @@ export function endOfError(error: unknown): JobEnd {
 /** A failure to post changes no exit code: the job of an older pipeline may only read pull requests. */
 export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
   if (end.codes.includes('DIGEST_STALE') && (await hasSucceededBefore(job))) {
-    job.runner.say(
-      'An earlier run of this job has applied the reviewed plan, so the pull request is told of no failure.',
-    );
+    await sayRepeated(job);
     return;
   }
   const hasFailed = end.exit !== EXIT.done;
@@ -67,6 +65,19 @@ export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
       ? filesSelecting(job.selection, namesOf(unappliedStacks(job, around)))
       : [];
   if (files.length > 0) job.runner.say(`A new pull request must touch ${escapeText(files.join(', '))}.`);
+}
+
+/** The forge starts no later job after a refused repeat either, and only it knows whether those have run. */
+async function sayRepeated(job: Job): Promise<void> {
+  const { runner, selection } = job;
+  runner.say('An earlier run of this job has applied the reviewed plan, so the pull request is told of no failure.');
+  const around = await surroundingsOf(job);
+  const later = namesOf(unappliedStacks(job, around).filter(({ isOfJob }) => !isOfJob));
+  const waiting = around.waiting.filter(({ stacks }) => !selection || stacks.some((name) => later.includes(name)));
+  if (waiting.length === 0) return;
+  const touching = selection ? ` that touches ${filesSelecting(selection, later).join(', ')}` : '';
+  const names = waiting.map(({ name }) => name).join(', ');
+  runner.say(escapeText(`If this merge is not applied to ${names} yet, open a new pull request${touching}.`));
 }
 
 interface Surroundings {

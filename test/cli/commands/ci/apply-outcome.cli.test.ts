@@ -97,6 +97,19 @@ test.each([
   expect(again.code === 0, again.output).toBe(works);
 });
 
+test('the log of a refused repeat names the way on for the jobs that wait for it', async () => {
+  const { cwd, release, job, merged } = await openJobs();
+  release('cart.yaml');
+  const merge = await merged();
+  const repeated = async (environment: string) => {
+    expect((await job(environment, merge)).code).toBe(0);
+    rmSync(join(cwd, '.infra/plans'), { recursive: true });
+    return (await job(environment, merge)).output;
+  };
+  expect(await repeated('dev')).toContain('not applied to prod yet, open a new pull request that touches cart.yaml.');
+  expect(await repeated('prod')).not.toContain('not applied to');
+});
+
 test('a successful job that is run again, after a later merge or on another machine, posts no failure', async () => {
   const { cwd, release, job, merged, outcomes, checkOut } = await openJobs();
   release('cart.yaml');

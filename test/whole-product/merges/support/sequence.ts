@@ -51,6 +51,8 @@ interface Job {
   readonly commit: Commit;
   readonly after: Job | undefined;
   state: 'waiting' | 'passed' | 'failed';
+  /** The output of its last run. */
+  log?: string;
 }
 
 /** More pull requests than this mean that the comments lead in a circle. */
@@ -159,6 +161,7 @@ export class Sequence {
     this.#tell(`apply #${branch.pull.number} ${environment}`, code, output);
     this.#count(state === 'waiting' ? `an apply job ${code === 0 ? 'passes' : 'fails'}` : 'a job is repeated');
     job.state = code === 0 ? 'passed' : 'failed';
+    job.log = output;
     for (const name of differing(before, after)) {
       const change = before.has(name) ? (after.has(name) ? 'update' : 'delete') : 'create';
       this.#told.push(`  ${change} ${name} ${after.get(name) ?? ''}`);
@@ -231,7 +234,10 @@ export class Sequence {
     return [...new Set(this.#history.flatMap((commit) => (item && commit[`stack of ${item}`]) ?? []))];
   }
 
-  #filesNamedBy({ branch: { pull, base, head }, environment }: Job): readonly string[] {
+  #filesNamedBy({ branch: { pull, base, head }, environment, log = '' }: Job): readonly string[] {
+    // A refused repeat of a successful job posts no comment.
+    const [, ofRepeat] = /^If this merge is not applied .* touches (.*)\.$/m.exec(log) ?? [];
+    if (ofRepeat !== undefined) return ofRepeat.split(', ');
     const bodies = pull.comments.map(({ body }) => body);
     const comment = bodies.findLast((body) => body.startsWith(`<!-- infra apply failed: ${environment} -->`)) ?? '';
     if (!comment.includes('touches the same files as this one'))
