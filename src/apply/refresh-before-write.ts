@@ -5,7 +5,7 @@ import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
 import type { WriteContext } from '../plan/checks/check-type.ts';
 import { whyNotSent } from '../plan/checks/run-checks.ts';
-import { isPartOfNew } from '../plan/decide/built-in-parts.ts';
+import { comesWithContainer, isPartOfNew } from '../plan/decide/built-in-parts.ts';
 import { assessWrite, compareWithLive } from '../plan/decide/decide.ts';
 import { wantsReplacement } from '../plan/decide/replacement.ts';
 import { dropLateLabels, noteLateWarnings } from '../plan/decide/unknown-results.ts';
@@ -114,7 +114,7 @@ function stale(run: StepRun, difference: string, found: readonly Diagnostic[]): 
 function cameWithContainer(run: StepRun, now: StepRun): boolean {
   if (run.change !== 'create' || now.change !== 'update') return false;
   const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
-  return isPartOfNew(run, containers);
+  return comesWithContainer(run) || isPartOfNew(run, containers);
 }
 
 /** Runs a read step that the plan could not run, because it depends on a write. Throws DiagnosticError. */
