@@ -34,7 +34,7 @@ export interface WrittenStep extends Routing {
   readonly node: MapNode;
   readonly tool: StepTool;
   /** Its tool has an error, and is left empty. The step stays, so that references to it are no further errors. */
-  readonly isRefused?: true;
+  readonly isRefused: boolean;
   readonly isNoetl: boolean;
   /** The names in depends_on with their places. */
   readonly dependsOn: readonly { readonly name: string; readonly node: TreeNode }[];
@@ -138,10 +138,15 @@ function readStep(item: TreeNode, { variables, isNoetl }: Dialect, findings: Fin
   const name = node && readName(node, variables, findings);
   if (node === null || name === null) return null;
   const tool = readAnyTool(node, name, isNoetl, findings);
-  const step = { name, node, isNoetl, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
-  return tool === null
-    ? { ...step, tool: { kind: 'provider', node: mapNode([], node) }, isRefused: true }
-    : { ...step, tool };
+  return {
+    name,
+    node,
+    tool: tool ?? { kind: 'provider', node: mapNode([], node) },
+    isRefused: tool === null,
+    isNoetl,
+    ...readRouting(node, name, findings),
+    dependsOn: readDependsOn(node, findings),
+  };
 }
 
 function readName(step: MapNode, variables: readonly string[], findings: Findings): string | null {
