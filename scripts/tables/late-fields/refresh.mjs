@@ -26,6 +26,7 @@ const RELEASES = {
   '0.13.0': 'f3ff3e2',
   '0.14.0': 'ea81d50',
   '0.15.0': '1035091',
+  '0.16.0': '9fdc79b',
 };
 
 function exportsOf(folder) {
