@@ -11,7 +11,8 @@ export function leftFolder(fixture: string): string {
   const cwd = temporaryFolder();
   cpSync(join(RELEASED, fixture), cwd, { recursive: true });
   cpSync(join(RELEASED, fixture, 'stored'), join(cwd, '.infra'), { recursive: true });
-  if (/\/(staged|edited|short|watched|zoned|priced|freed|embedded|newer|accepted)$/.test(fixture)) pointPlansAt(cwd);
+  if (/\/(staged|edited|short|watched|zoned|priced|freed|embedded|newer|accepted|results)$/.test(fixture))
+    pointPlansAt(cwd);
   return cwd;
 }
 
@@ -22,7 +23,7 @@ function pointPlansAt(cwd: string): void {
     writeFileSync(
       path,
       readFileSync(path, 'utf8').replace(
-        /(?<="full_path":")[^"]*\/(staged|edited|short|watched|zoned|priced|freed|embedded|newer|accepted)/g,
+        /(?<="full_path":")[^"]*\/(staged|edited|short|watched|zoned|priced|freed|embedded|newer|accepted|results)/g,
         cwd,
       ),
     );

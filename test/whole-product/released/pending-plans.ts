@@ -8,6 +8,7 @@ export const JOINED = '0.6.0/joined';
 export const STAGED = '0.7.0/staged';
 export const PRICED = '0.12.0/priced';
 export const ACCEPTED = '0.15.0/accepted';
+export const RESULTS = '0.16.0/results';
 
 /** For each fixture, the plans that were reviewed and not applied. */
 export const PENDING = [
