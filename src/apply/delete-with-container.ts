@@ -87,7 +87,6 @@ export function resumePostponed(execution: Execution): readonly StepRun[] {
   return (due.length > 0 ? due : all).map(([run, { container, refusal }]) => {
     execution.postponed.delete(run);
     if (container.endedAs('deleted', 'absent')) {
-      run.observedAt = Number.NEGATIVE_INFINITY;
       run.settlement = null;
       if (container.endedAs('deleted')) execution.takenAlong.add(run);
     } else finish(execution, run, refusal);

@@ -20,7 +20,7 @@ import type { Journal } from './journal.ts';
 import { RecentChanges } from './recent-changes.ts';
 import { withTimeLimit } from './time-limit.ts';
 
-/** The oldest that a read may be, in milliseconds, for a write to rely on it. After that, `apply` reads again. */
+/** How long, in milliseconds, a plain create may trust the plan's read, and an apply's own reads are shared. */
 export const FRESH_MS = 5000;
 
 /**

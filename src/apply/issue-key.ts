@@ -20,6 +20,7 @@ import {
   providerOf,
   whyStopped,
 } from './execution-state.ts';
+import { SentRequests } from './unsent-writes.ts';
 
 /** The functions of write.ts that send a key's writes. They are passed in, because write.ts imports this module. */
 interface Writer {
@@ -261,10 +262,23 @@ async function deleteKeys(
   const intents = await journal.intend([intent]).catch(causeOf);
   if ('code' in intents) return { result: { kind: 'failed', why: intents }, fact: null };
   const operation = { ...writer.operationOf(execution, run), afterIssue: { id: made.resource_id ?? '', deletes } };
-  const [result] = await providerOf(run).write([operation], hooks);
-  if (result === undefined) throw new TypeError(`the provider gave no result for ${run.address}`);
+  const requests = new SentRequests();
+  const [claimed] = await providerOf(run).write([operation], { ...hooks, onRequest: requests.count });
+  if (claimed === undefined) throw new TypeError(`the provider gave no result for ${run.address}`);
+  // Without keys to delete, this is only the read that confirms the create.
+  const result =
+    deletes.length === 0 ? claimed : await requests.checkDelete(claimed, () => areGone(run, made, deletes));
   const fact = factAfter(result);
   const conclusions = intents.map(({ sequence }) => ({ sequence, result, facts: fact === null ? [] : [fact] }));
   const failure = await journal.conclude(conclusions).then(() => null, causeOf);
   return failure === null ? { result, fact } : { result: { kind: 'uncertain', why: failure }, fact: null };
+}
+
+/** Whether a new read of the step whose newest key is `made` shows none of these keys. */
+async function areGone(run: StepRun, made: ProviderFact, keys: readonly string[]): Promise<boolean> {
+  const history = { memory: made.memory, isOurs: true, prunes: false };
+  const target = { ...run.target, resourceId: made.resource_id ?? null, recorded: made.desired, history };
+  const seen = await providerOf(run).openSession().observe(target);
+  if (seen.kind !== 'present') return seen.kind === 'absent';
+  return ![seen.id, ...(seen.rotation?.oldKeys ?? [])].some((key) => key !== null && keys.includes(key));
 }

@@ -1,40 +1,32 @@
+// The last check before each write: the results of earlier steps, a new read, and the table of checks.
+
 import { departureFrom, furtherLosses, furtherParts } from '../core/changes/changed-since-plan.ts';
-import { blockedBy, type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
 import type { WriteContext } from '../plan/checks/check-type.ts';
 import { whyNotSent } from '../plan/checks/run-checks.ts';
-import { comesWithContainer, isPartOfNew } from '../plan/decide/built-in-parts.ts';
-import { assessWrite, compareWithLive } from '../plan/decide/decide.ts';
+import { comesWithNewContainer } from '../plan/decide/built-in-parts.ts';
+import { assessWrite } from '../plan/decide/decide.ts';
 import { wantsReplacement } from '../plan/decide/replacement.ts';
 import { dropLateLabels, noteLateWarnings } from '../plan/decide/unknown-results.ts';
-import { clearObstacles, clearTakenName } from '../plan/deletion/freed-names-and-contents.ts';
+import { clearObstacles } from '../plan/deletion/freed-names-and-contents.ts';
 import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { hasEdge } from '../plan/graph/edges.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/intents/resolve-intent.ts';
 import { emptiedFields } from '../plan/intents/swaps.ts';
-import { type StepEnd, StepRun } from '../plan/step-run.ts';
-import type { ReadSession } from '../providers/lifecycle-provider.ts';
-import type { Target } from '../providers/read-records.ts';
-import {
-  dependenciesOf,
-  type Execution,
-  ended,
-  FRESH_MS,
-  isAbsentByList,
-  providerOf,
-  waitingStep,
-} from './execution-state.ts';
+import type { StepEnd, StepRun } from '../plan/step-run.ts';
+import { dependenciesOf, type Execution, ended, FRESH_MS, isAbsentByList, providerOf } from './execution-state.ts';
 import { guardLatePlaces } from './guard.ts';
-
-// The reads that an apply makes: the last check before each write, and the read steps that had to wait for a write.
+import { observeAgain } from './read-again.ts';
+import { metOthersResource, wasPlannedForReplacement, whyNeedless } from './unsent-writes.ts';
 
 /**
  * Prepares a step for its write: fills in the results of earlier steps, and runs the checks of plan/checks/table.ts. It
- * also reads the resource again if the plan's read is older than `FRESH_MS` or came from a list, unless the write makes
- * its own read, as a grant's may. Returns null if the write may be sent. Otherwise it returns how the step ends without
- * a write: for example, refused as `STALE`, or as `noop` if the change has happened meanwhile. Throws DiagnosticError.
+ * also reads the resource again, but for a grant or a plain create. Returns null if the write may be sent. Otherwise it
+ * returns how the step ends without a write: for example, refused as `STALE`, or as `noop` if the change has happened
+ * meanwhile. Throws DiagnosticError.
  */
 export async function refresh(execution: Execution, run: StepRun): Promise<StepEnd | null> {
   const context: WriteContext = {
@@ -43,6 +35,7 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
     results: (address) => execution.steps.get(address)?.result,
     checkLatePlaces: ({ desired }) => guardLatePlaces(execution, run, desired),
   };
+  run.asPlanned ??= { desired: run.desired, live: run.live };
   const desired = run.desiredWith(context.results);
   dropLateLabels(run, desired);
   noteLateWarnings(run);
@@ -59,22 +52,20 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   return ofRequest.length > 0 ? ended('refused', ...ofRequest) : null;
 }
 
-/**
- * Whether to read the resource again before its write. Ordinarily yes if the plan's read is old or came from a list. A
- * grant's write makes its own read.
- */
+/** Whether to read the resource again before its write. Ordinarily yes, whatever the age of the plan's read. */
 function needsNewRead({ ports }: Execution, run: StepRun): boolean {
-  const { item } = run;
+  // A grant's write makes its own read. But another stack's step may just have written a shared one.
+  if (run.item.spec.isGrant === true && run.deletion === null) return hasEdge(run.item, 'sharedResource');
   const isOld = ports.clock.now() - Math.min(run.observedAt, run.readAheadAt) > FRESH_MS;
-  // The cloud would refuse the create only once the old resource is gone.
-  if (run.deletion !== null) return isOld || !isKnown(run.desired);
-  // Another stack's step has just written a shared resource.
-  if (hasEdge(item, 'sharedResource')) return true;
-  if (item.spec.isGrant === true) return false;
-  // The step was planned for a new resource, such as a machine that its group must add again, but the old one stayed.
-  if (run.dependencies.some((other) => other.change === 'replace' && other.endedAs('noop'))) return true;
+  return isOld || !isPlainCreate(run);
+}
+
+/** Whether the step is a create for which nothing but time can have outdated the plan's read. */
+function isPlainCreate(run: StepRun): boolean {
+  if (run.change !== 'create' || run.settlement !== null || run.isNamedByLateRead) return false;
   // The intent of a step that makes a key records the keys that exist just before the create.
-  return isOld || run.live?.isListed === true || run.isNamedByLateRead || run.issuesKey;
+  if (run.issuesKey || hasEdge(run.item, 'sharedResource')) return false;
+  return !wasPlannedForReplacement(run) && !comesWithNewContainer(run);
 }
 
 /**
@@ -82,14 +73,18 @@ function needsNewRead({ ports }: Execution, run: StepRun): boolean {
  * step the new read and returns null. Otherwise returns how the step ends: already done, failed or stale.
  */
 async function compareWithPlan(execution: Execution, context: WriteContext, run: StepRun, now: StepRun) {
+  if (isLeftToProvider(run, now)) {
+    run.desired = now.desired;
+    return null;
+  }
   // If a list said "absent" and the resource exists, the list may have lagged. The resource may then be older than the
   // plan, and nobody has reviewed taking it over. So that case goes on, and is refused as stale.
   if (now.change === 'none' && (hasEdge(run.item, 'sharedResource') || !isAbsentByList(run)))
-    return await recordAlreadyDone(execution, run, now);
+    return await withNothingToChange(execution, run, now);
   if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
   const objections = now.change === 'blocked' ? now.diagnostics : await whyNotSent(context, now, 'read');
   if (objections.length > 0) return stale(run, 'it is blocked', objections);
-  if (!cameWithContainer(run, now)) {
+  if (now.change !== 'update' || !comesWithNewContainer(run)) {
     const difference = differenceFromPlan(execution, run, now);
     if (difference !== null) return stale(run, difference, [...now.diagnostics, ...now.assessment.obstacles]);
     run.observation = now.observation;
@@ -101,92 +96,48 @@ async function compareWithPlan(execution: Execution, context: WriteContext, run:
   return null;
 }
 
+/**
+ * Whether the new read shows the expected work of an earlier write, which the provider has to finish: it awaits an
+ * operation that was still running, and completes a part that a new container has brought along.
+ */
+function isLeftToProvider(run: StepRun, now: StepRun): boolean {
+  if (run.deletion === null && run.settlement?.verdict === 'pending')
+    return now.change === 'none' || (run.change === 'create' && now.change === 'update');
+  return now.change === 'none' && !hasEdge(run.item, 'sharedResource') && comesWithNewContainer(run);
+}
+
+/**
+ * How a step ends whose new read shows nothing to change. Null if no reason explains that: the read may be the one that
+ * is wrong, so the reviewed update is sent.
+ */
+async function withNothingToChange(execution: Execution, run: StepRun, now: StepRun): Promise<StepEnd | null> {
+  const needless = whyNeedless(execution, run, now);
+  if (needless !== null) return await recordAlreadyDone(execution, run, now, needless);
+  if (run.write === 'create' && run.deletion === null) return ended('refused', metOthersResource(run));
+  const departure = departureFrom({ change: run.write, observation: run.live }, now.live);
+  if (departure !== null) return stale(run, departure.words, []);
+  run.desired = now.desired;
+  return null;
+}
+
 function stale(run: StepRun, difference: string, found: readonly Diagnostic[]): StepEnd {
   const detail = `the plan wanted to ${run.change} this resource, but a read just before the write shows that ${difference}. It was not touched.`;
   const why = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
   return ended('refused', why, ...found.map((one) => run.locate(one)));
 }
 
-/**
- * Whether a resource that was to be created exists only because this run has created its container, which brings it
- * along. That is no departure from the plan: the create reads it, and sets the declared fields.
- */
-function cameWithContainer(run: StepRun, now: StepRun): boolean {
-  if (run.change !== 'create' || now.change !== 'update') return false;
-  const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
-  return comesWithContainer(run) || isPartOfNew(run, containers);
-}
-
-/** Runs a read step that the plan could not run, because it depends on a write. Throws DiagnosticError. */
-export async function readLate(execution: Execution, run: StepRun): Promise<StepEnd> {
-  // The read gets a new session below, because a cached response may be older than the write that this step waited for.
-  const named = run.desiredWith((address) => execution.steps.get(address)?.result);
-  const session = retryingSession(execution, run, named) ?? providerOf(run).openSession();
-  const { desired } = await resolveNames(session, { ...run.target, desired: named });
-  const outside = await guardLatePlaces(execution, run, desired);
-  if (outside.length > 0) return ended('refused', ...outside);
-  const answer = await session.read(run.item.declaration, desired);
-  if (answer.kind === 'failed') return ended('failed', answer.why);
-  run.publish(answer.resource);
-  return { ...ended('read'), resource: answer.resource };
-}
-
-/**
- * A read session that retries the refusals which a recent change explains, such as an API that was just enabled.
- * Undefined if the step's provider has no such session.
- */
-function retryingSession(execution: Execution, run: StepRun, desired: ValueObject): ReadSession | undefined {
-  return providerOf(run).openRetryingSession?.({ ...waitingStep(execution, run), desired }, execution.hooks);
-}
-
-async function resolveNames(session: ReadSession, target: Target): Promise<Target> {
-  const resolved = await session.resolve(target);
-  if (resolved.kind === 'failed') throw new DiagnosticError([resolved.why]);
-  return { ...target, desired: resolved.desired };
-}
-
 /** The step as a plan would decide it now, with these values. */
 async function decideAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
-  if (run.deletion === null) return await observeAgain(execution, run, desired);
+  // The shared session may have read the resource before this run's own write changed it.
+  const isUncached = run.issuesKey || hasEdge(run.item, 'sharedResource') || execution.takenAlong.has(run);
+  const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
+  if (run.deletion === null) return await observeAgain(execution, run, desired, session);
   // The plan took an unknown value under `replace_on` for an edit. It may have turned out to be the old value.
   if (run.item.step.replaceOn !== undefined && !isKnown(run.desired)) {
-    const now = await observeAgain(execution, run, desired);
+    const now = await observeAgain(execution, run, desired, session);
     if (!wantsReplacement({ prepared: execution.prepared }, now)) return now;
   }
   return await assessAgain(execution, run, desired);
-}
-
-/** Reads the step's resource again, and returns a new `StepRun` with the change that a plan would decide now. */
-async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
-  const isUncached = run.issuesKey || hasEdge(run.item, 'sharedResource');
-  const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
-  // Without `interrupted`, a machine that an earlier run left stopped would count as stopped on purpose.
-  const { interrupted } = run;
-  const target = await resolveNames(session, { ...run.target, desired, interrupted, readsAlone: true });
-  const now = new StepRun(run.item, run.ownership);
-  now.desired = target.desired;
-  now.dependencies = run.dependencies;
-  now.observation = await session.observe(target);
-  // The first read goes through the shared session. Only if it fails after a recent change does the step wait and
-  // retry, in a session of its own, so that other steps are not delayed.
-  const isTooEarly = now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack);
-  const retrying = isTooEarly ? retryingSession(execution, run, target.desired) : undefined;
-  if (retrying !== undefined) now.observation = await retrying.observe(target);
-  now.observedAt = execution.ports.clock.now();
-  now.lastFactAt = run.lastFactAt;
-  // A cached list may still show a name as taken, although an earlier step of this run has freed that name.
-  if (run.kind === 'ensure') clearTakenName(now, dependenciesOf(execution, run));
-  compareWithLive(now, now.observation);
-  await assessWrite(now, retrying ?? session, target);
-  if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
-  return now;
-}
-
-/** Whether a recent shared read shows the resource as absent. Always false unless the step is one of many creates. */
-export async function wasJustAbsent(execution: Execution, run: StepRun): Promise<boolean> {
-  if (run.change !== 'create' || run.settlement !== null || !execution.manyCreates.has(run.item.spec.name))
-    return false;
-  return (await execution.freshSession(providerOf(run)).observe(run.target)).kind === 'absent';
 }
 
 /** Assesses the create of a replacement again. The step that deletes the old resource reads that one. */
@@ -230,7 +181,12 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
  * Ends a step without a write, and records its facts, because the planned change has already happened: somebody else
  * made it, or the request of an interrupted run arrived.
  */
-async function recordAlreadyDone({ journal, takenAlong }: Execution, run: StepRun, now: StepRun): Promise<StepEnd> {
+async function recordAlreadyDone(
+  { journal, takenAlong }: Execution,
+  run: StepRun,
+  now: StepRun,
+  notes: readonly Diagnostic[],
+): Promise<StepEnd> {
   const { settlement } = run;
   let facts: readonly ProviderFact[] = factsWithoutWrite(now).map((fact) => journal.stamp(fact));
   if (settlement === null || isCertain(settlement) || now.observation === null) {
@@ -250,6 +206,6 @@ async function recordAlreadyDone({ journal, takenAlong }: Execution, run: StepRu
   run.desired = now.desired;
   run.publish(resource);
   const gone = takenAlong.has(run) ? 'deleted' : 'absent';
-  const end = ended(run.kind === 'delete' ? gone : 'noop');
+  const end = ended(run.kind === 'delete' ? gone : 'noop', ...notes);
   return { ...end, resource, readiness: now.live?.readiness, isReadAnew: true, fact: ownFact(facts) };
 }

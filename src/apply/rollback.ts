@@ -14,12 +14,14 @@ import { wayPast } from '../plan/advice/past-protection.ts';
 import { planDeletions } from '../plan/deletion/deletion-planner.ts';
 import { lossWarning } from '../plan/deletion/remaining-users.ts';
 import { hasEdge } from '../plan/graph/edges.ts';
+import { isGone } from '../plan/intents/verdicts.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
 import type { Target } from '../providers/read-records.ts';
 import type { WriteResult } from '../providers/write-records.ts';
 import { conclude, type Execution } from './execution-state.ts';
+import { SentRequests } from './unsent-writes.ts';
 
 /**
  * In each stack where a write failed, deletes the resources that this run created, newest first. That applies only to a
@@ -284,7 +286,13 @@ async function undoCreate({ ports, journal }: Recorder, create: Create, { model 
     purpose: 'delete',
     stackUrns: () => urnsOfStack(model, fact.stack),
   };
-  let result = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, timeoutMs);
+  const requests = new SentRequests();
+  const hooks = { onRequest: requests.count };
+  const claimed = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, timeoutMs, hooks);
+  let result = await requests.checkDelete(claimed, async () => {
+    const seen = await provider.openSession().observe(target);
+    return isGone(seen) === true || (seen.kind === 'present' && seen.id !== id);
+  });
   // No later apply resumes the operation of a rollback. So an unfinished operation is logged as uncertain, not as
   // pending.
   if (result.kind === 'pending') result = { kind: 'uncertain', why: { ...result.why, operation: result.operation } };

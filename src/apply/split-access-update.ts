@@ -29,7 +29,7 @@ export async function writeLastPart(execution: Execution, run: StepRun, write: B
   const waiting = waitingMovers(run);
   const hasGains = waiting.length < run.movers.length;
   const last = hasGains ? await writePart(execution, run, write).catch(failedWith) : first;
-  const end = last.outcome === 'noop' ? first : last;
+  const end = last.outcome === 'noop' && first.outcome === 'changed' ? first : last;
   const staying = waiting.map(({ lost, missing }) => staysWithout(execution, run, missing, [lost]));
   const outcome = staying.length > 0 && isSuccess(end) ? 'blocked' : end.outcome;
   const done = outcome === 'blocked' && end.outcome === 'changed' ? [doneInPart(run)] : [];
@@ -87,7 +87,7 @@ function sparingTest(run: StepRun, staying: readonly Access[]): (entry: Json) =>
 function partKeeping({ steps }: Execution, run: StepRun, staying: readonly Access[]): StepRun {
   const desired = run.desiredWith((address) => steps.get(address)?.result);
   const part = run.withValues(withAppliedEntries(run, desired, staying));
-  part.observedAt = Number.NEGATIVE_INFINITY;
+  part.isPartOfUpdate = true;
   part.end = null;
   const written = run.end?.fact;
   if (written != null) {

@@ -28,7 +28,7 @@ import {
   whyStopped,
 } from './execution-state.ts';
 import { phaseGate } from './phase-gate.ts';
-import { readLate } from './refresh-before-write.ts';
+import { readLate } from './read-again.ts';
 import { learnSharedClaim } from './shared-claims.ts';
 import { endListUpdates, endRotations, writeBatch } from './write.ts';
 import { WriteQueue } from './write-queue.ts';

@@ -42,9 +42,11 @@ import {
   whyNotIssued,
 } from './issue-key.ts';
 import { LostRace, openOperation } from './journal.ts';
-import { refresh, wasJustAbsent } from './refresh-before-write.ts';
+import { wasJustAbsent } from './read-again.ts';
+import { refresh } from './refresh-before-write.ts';
 import { keepUnreplaced, waitingMovers, withStayingAccess } from './revoke-after-grant.ts';
 import { pollLimits } from './time-limit.ts';
+import { heirOf, SentRequests } from './unsent-writes.ts';
 
 /**
  * Carries out a batch of steps that may share a request: refreshes them, logs their intents, sends the request, and
@@ -154,14 +156,17 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   const operations = runs.map((run) =>
     operationOf(execution, run, resumed(run)?.intent.operation_id ?? nonceToRepeat(run)),
   );
-  const results = await provider.write(operations, {
+  const requests = new SentRequests();
+  const claimed = await provider.write(operations, {
     ...execution.hooks,
+    onRequest: requests.count,
     beforeSend: () => logged().then(() => undefined),
   });
   // If the provider sent nothing, no intent is logged yet. Log it now, because each outcome row refers to an intent.
   const intents = await loggedOrEnded();
   if (intents === null) return;
 
+  const results = await requests.check(execution, runs, claimed);
   const conclusions = intents.map(({ run, sequence }) => {
     const result = results[runs.indexOf(run)] ?? NO_ANSWER;
     const facts = factsOfWrite(run, result).map((fact) => journal.stamp(fact));
@@ -249,9 +254,8 @@ function isUnstoppableRevocation({ prepared }: Execution, run: StepRun): boolean
  * or member was unknown in the plan, and now resolves to the pruned resource.
  */
 function keepDeclared(execution: Execution, runs: readonly StepRun[]): void {
-  for (const run of runs.filter(({ item }) => item.isPruned)) {
-    const keys = (run.item.declaration.sameAs ?? [run.urn ?? '']).map((urn) => run.ownership.keyOf(urn));
-    const heir = execution.namedLate.find(({ urn }) => urn !== null && keys.includes(run.ownership.keyOf(urn)));
+  for (const run of runs) {
+    const heir = heirOf(execution, run);
     if (heir === undefined) continue;
     const why = diagnostic('STEP_SKIPPED', `It stays, because ${heir.address} turned out to declare it.`);
     finish(execution, run, ended('noop', run.locate(why)));

@@ -289,6 +289,8 @@ export class StepRun {
   // plan.
   result: StepResult = NO_RESULT;
   intent: LoggedIntent | null = null;
+  /** The values and the read that the plan decided on, before the apply filled in results and read again. */
+  asPlanned: Pick<StepRun, 'desired' | 'live'> | null = null;
   /** For a replacement whose old resource is gone: the step as it was before that delete. */
   beforeDelete: StepRun | null = null;
   /**
@@ -301,6 +303,8 @@ export class StepRun {
   end: StepEnd | null = null;
   /** The update is written, except for the revocations of some `movers`. */
   awaitsLastPart = false;
+  /** This is a copy of a step, for one of the two writes of such an update. */
+  isPartOfUpdate = false;
 
   constructor(item: PreparedStep, ownership: Ownership) {
     this.item = item;

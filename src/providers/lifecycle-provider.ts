@@ -146,7 +146,12 @@ export interface Recovery {
    */
   whyUndecided?(request: LostRequest, seen: PresentObservation, declaration: Declaration): Diagnostic | null;
   /** Deletes the resource if it carries the nonce and nothing uses it; `noop` if it is gone. Call it newest first. */
-  rollBack(target: Target, made: CreatedResource, timeoutMs: number | null): Promise<WriteResult>;
+  rollBack(
+    target: Target,
+    made: CreatedResource,
+    timeoutMs: number | null,
+    hooks?: Pick<WriteHooks, 'onRequest'>,
+  ): Promise<WriteResult>;
 }
 
 /** Lists the resources of one scope (`identity.scopeId`). Each result is complete or an error. */

@@ -71,6 +71,8 @@ export interface WriteHooks {
   idle?(pause: () => Promise<void>): Promise<void>;
   /** Logs the write's intent, if it is not logged yet. Throws DiagnosticError, and then nothing may be sent. */
   beforeSend?(): Promise<void>;
+  /** A request that changes something has left for this step. Only the transport calls it, and never a kind. */
+  onRequest?(address: string): void;
   /** A long-running operation was issued or is still being polled. */
   onOperation(address: string, operation: string, attempt: number): void;
   /** Puts an operation into the log before it is awaited, so that a killed run can resume it. Never rejects. */

@@ -44,7 +44,7 @@ describe('a refused delete', () => {
     expect(leaveToContainer(execution, database, IN_USE)).toBe(true);
     instance.end = ended('deleted');
     expect(resumePostponed(execution)).toEqual([database]);
-    expect([database.end, database.observedAt, execution.postponed.size]).toEqual([null, -Infinity, 0]);
+    expect([database.end, execution.takenAlong.has(database), execution.postponed.size]).toEqual([null, true, 0]);
   });
 
   test.each([

@@ -28,23 +28,33 @@ async function afterAWhile(house: House, steps: readonly StepMaker[], meanwhile:
 
 const AFTER = { dependsOn: ['first'] };
 
-test('a read less than five seconds old needs no refresh', async () => {
+test.each([
+  [5000, ['write']],
+  [5001, ['observe', 'write']],
+])('a plain create trusts the read of the plan for five seconds (%i ms)', async (milliseconds, calls) => {
   const house = new House();
-  house.cloud.addBox('a', { title: 'x' });
-  const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER)], () => undefined, 5000);
+  const report = await afterAWhile(house, [box('a', {}, AFTER)], () => undefined, milliseconds);
   expect(outcomesOf(report)).toEqual({ first: 'changed', a: 'changed' });
-  expect(house.cloud.calls.map((call) => call.kind)).toEqual(['write']);
+  expect(house.cloud.calls.map((call) => call.kind)).toEqual(calls);
 });
 
-test('an older read is refreshed once, and the write follows if nothing changed', async () => {
+test.each([0, 6000])('an update reads once more before its write, after %i ms', async (milliseconds) => {
   const house = new House();
   house.cloud.addBox('a', { title: 'x' });
-  const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER)], () => undefined);
+  const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER)], () => undefined, milliseconds);
   expect(outcomesOf(report)).toEqual({ first: 'changed', a: 'changed' });
   expect(house.cloud.calls).toEqual([
     { kind: 'observe', what: [boxUrn('a')] },
     { kind: 'write', what: [boxUrn('a')] },
   ]);
+});
+
+test('a delete is refused if its resource was edited just after the plan', async () => {
+  const house = new House();
+  await house.applied(playbookOf([box('a', { title: 'x' })]));
+  const report = await afterAWhile(house, [dropBox('a', AFTER)], () => house.cloud.changeBox('a', { title: 'z' }), 0);
+  expect(codesOf(report.steps.flatMap(({ diagnostics }) => diagnostics))).toContain('STALE');
+  expect(house.cloud.written).toEqual([]);
 });
 
 test('a resource that only a read of the apply names is read before its create, however fresh the plan', async () => {

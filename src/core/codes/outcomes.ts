@@ -12,6 +12,15 @@ export const OUTCOMES = {
     'The new key was made, but its secret was not stored',
     "The cloud returns a key's secret only once, so nobody can use the new key. infra deletes it, at once or in the next apply. The old key stays.",
   ),
+  NO_WRITE_NEEDED: note(
+    'A planned write was not needed',
+    'The plan showed a write, but by its turn the resource was as the step declares it. The message says why.',
+  ),
+  WRITE_NOT_SENT: entry(
+    'provider',
+    'A planned write was not sent',
+    'The plan showed a write, no request left for it, and nothing shows that it was needless. The step has failed, and the log does not record the change.',
+  ),
   PARTLY_DONE: entry(
     'uncertain',
     'The step is partly done',

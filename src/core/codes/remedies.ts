@@ -256,6 +256,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   // Outcomes
   OPERATION_PENDING: AGAIN,
   KEY_UNUSED: 'Fix the error of the step that stores the secret, and apply again.',
+  NO_WRITE_NEEDED: 'Nothing is left to do for that step.',
+  WRITE_NOT_SENT: 'Plan and apply again. If the step fails in the same way, that is a fault of infra: please report it.',
   PARTLY_DONE: 'Fix the cause of the failed request. If the playbook is unchanged, the same digest still works. But a create that stopped halfway, or left a resource that no new deploy repairs, needs a new plan.',
   OUTCOME_UNKNOWN: 'Run `infra recover`, or the same apply again; either reads the resource to find out.',
   NOT_APPLIED: 'Apply again to send the request.',

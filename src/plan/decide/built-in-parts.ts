@@ -10,8 +10,15 @@ export function comesWithContainer(run: DecidedStep): boolean {
   return isPartOfNew(run, run.dependencies);
 }
 
+/** Whether the resource of a planned create arrives with its new container: as a built-in part, or as a singleton. */
+export function comesWithNewContainer(run: DecidedStep): boolean {
+  if (run.change !== 'create') return false;
+  const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
+  return comesWithContainer(run) || isPartOfNew(run, containers);
+}
+
 /** Whether one of `others` creates a resource that has the step's as a built-in part or as a singleton. */
-export function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): boolean {
+function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): boolean {
   const { catalogue, step } = run.item;
   const placed = ({ item, urn }: DecidedStep, desired: ValueObject) => ({
     ...item.spec,

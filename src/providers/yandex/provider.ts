@@ -112,9 +112,9 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
       stateOf: async (operation) => (await readOperation(yc, operation))?.state ?? null,
       findLostOperation: (request) => traceLostWrite(yc, request),
       whyUndecided,
-      rollBack: (target, made, timeoutMs) =>
+      rollBack: (target, made, timeoutMs, hooks = {}) =>
         carryOut(
-          new YcWrite(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),
+          new YcWrite(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks, sleep }),
           {},
         ),
     },

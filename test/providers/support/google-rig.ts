@@ -160,7 +160,7 @@ export class ProviderRig {
 }
 
 export async function openRig(): Promise<ProviderRig> {
-  return new ProviderRig(await startGoogleEmulator({ seed: SEED, tokens: TOKENS, operationPolls: 0 }));
+  return new ProviderRig(await startGoogleEmulator({ seed: SEED, tokens: TOKENS }));
 }
 
 export function google(name: string, action: string, input: ValueObject, overrides: StepOverrides = {}): StepMaker {

@@ -39,7 +39,7 @@ export async function openCloudInside(options: GoogleEmulatorOptions = {}): Prom
 }
 
 async function openCloudFor(run: RunsInfra, options: GoogleEmulatorOptions): Promise<Cloud> {
-  const emulator = await startGoogleEmulator({ operationPolls: 0, ...options, seed: { ...SEED, ...options.seed } });
+  const emulator = await startGoogleEmulator({ ...options, seed: { ...SEED, ...options.seed } });
   return closeAfterwards(new Cloud(emulator, run));
 }
 

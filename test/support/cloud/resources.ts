@@ -8,7 +8,7 @@ export const PROJECT = 'projects/acme-logs';
 export const FOREIGN_PROJECT = 'projects/their-project';
 
 /** A cloud with one project in our organisation and one in another. */
-export function openProject(operationPolls = 0, clock = SYSTEM_CLOCK): Promise<Cloud> {
+export function openProject(operationPolls = 1, clock = SYSTEM_CLOCK): Promise<Cloud> {
   const organizations = [
     { id: '123456789012', displayName: 'acme.example' },
     { id: '999', displayName: 'other.example' },

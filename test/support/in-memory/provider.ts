@@ -82,7 +82,9 @@ export class MemoryProvider implements LifecycleProvider {
     const pending = operation.pendingOperation;
     if (pending !== null) return this.#poll(operation, pending, hooks);
     const mishap = this.#cloud.takeMishap(urnOf(operation));
-    return mishap === null ? this.#apply(operation) : this.#meet(operation, mishap, hooks);
+    const result = mishap === null ? this.#apply(operation) : this.#meet(operation, mishap, hooks);
+    if (result.kind !== 'noop') hooks.onRequest?.(operation.declaration.address);
+    return result;
   }
 
   #poll(operation: WriteOperation, pending: string, hooks: WriteHooks): WriteResult {

@@ -13,7 +13,7 @@ export async function openFoundation({
   ...options
 }: FoundationOptions = {}): Promise<Cloud> {
   await ensureBuilt();
-  const cloud = await openCloudInside({ seed: FOUNDATION_SEED, operationPolls: 1, ...options });
+  const cloud = await openCloudInside({ seed: FOUNDATION_SEED, ...options });
   cloud.writeText('foundation.yaml', playbook(cloud.emulator.url));
   return cloud;
 }

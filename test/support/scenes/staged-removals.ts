@@ -7,7 +7,7 @@ export async function openInStages(...stages: readonly (readonly Step[])[]): Pro
     organizations: [{ id: '123456789012', displayName: 'acme.example' }],
     projects: [{ projectId: 'acme-logs', parent: ORG }],
   };
-  const cloud = await openCloudInside({ operationPolls: 0, knobs: { strictWorkloads: true }, seed });
+  const cloud = await openCloudInside({ knobs: { strictWorkloads: true }, seed });
   for (const steps of stages) await applySteps(cloud, steps);
   cloud.resetRequests();
   return cloud;

@@ -4,7 +4,6 @@ import { applySteps, PROJECT } from '../cloud/resources.ts';
 
 export async function openStrictProjectWith(steps: readonly Step[], elapsed = () => 0): Promise<Cloud> {
   const cloud = await openCloudInside({
-    operationPolls: 0,
     seed: { ...SEED, projects: [{ projectId: 'acme-logs', parent: ORG }] },
     knobs: { strictWorkloads: true },
     clock: { now: () => Date.now() + elapsed(), sleep: async () => {} },

@@ -80,9 +80,8 @@ const openShop = copying(async () => {
   return cloud;
 });
 
-async function openWorstDay(restoreCopies: boolean, isSlow = false) {
-  const shop = await openShop();
-  const cloud = isSlow ? shop.slow : shop;
+async function openWorstDay(restoreCopies: boolean) {
+  const cloud = await openShop();
   cloud.fake.setKnobs({ operationPolls: 0, services: { restoreCopies } });
   const person = new Person(cloud, PLACES);
   person.steps = STEPS;
@@ -114,11 +113,9 @@ test.each([
   { restoreCopies: true, isDeleted: false },
   { restoreCopies: false, isDeleted: true },
   { restoreCopies: true, isDeleted: true },
-  { restoreCopies: false, isDeleted: true, isSlow: true },
-  { restoreCopies: true, isDeleted: false, isSlow: true },
 ])('the recipe takes prod to the restored cluster: %o', { timeout: 60_000 }, async (day) => {
-  const { restoreCopies, isDeleted, isSlow } = day;
-  const { cloud, person, old, type } = await openWorstDay(restoreCopies, isSlow);
+  const { restoreCopies, isDeleted } = day;
+  const { cloud, person, old, type } = await openWorstDay(restoreCopies);
   const [password, ofDev] = [passwordIn(cloud, 'shop'), everythingOfDev(cloud)];
   if (isDeleted) await type(DELETE);
   await type(RESTORE);

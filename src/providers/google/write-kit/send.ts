@@ -48,9 +48,10 @@ export async function sendOnce(
     renew: how.renew,
     ...request,
   });
+  if (answer.kind === 'unsent') return { kind: 'unsent', why: answer.diagnostic };
+  for (const { declaration } of batch) hooks.onRequest?.(declaration.address);
   if (answer.kind === 'refused') return answer;
   if (answer.kind === 'lost') return { kind: 'lost', accepted: false, why: answer.diagnostic };
-  if (answer.kind === 'unsent') return { kind: 'unsent', why: answer.diagnostic };
   if (service === 'billing' || isPolicyWrite(path)) return answer;
   return awaitOperation(answer.body, pollingOf(writing, batch, polledAt, how.read));
 }

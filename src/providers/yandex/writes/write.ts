@@ -61,7 +61,7 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
   > &
   Pick<Target, 'stackUrns'>;
 
-/** The means to wait. A rollback has no hooks. */
+/** The means to wait. A rollback has only `onRequest`. */
 export interface Waiting {
   readonly hooks: Partial<WriteHooks>;
   readonly sleep: Sleep;
@@ -220,9 +220,10 @@ export class YcWrite {
     const result = await runYc(this.yc, words, seconds, secret);
     this.#elapsedMs += result.elapsedMs;
     this.#hasSent ||= result.isSuccess;
-    if (result.isSuccess) return result.stdout;
-    const reason = failureOf(result, words);
-    if (reason.isDefinite) throw new YcError('The command was not sent', reason);
+    const reason = result.isSuccess ? null : failureOf(result, words);
+    if (reason?.isDefinite) throw new YcError('The command was not sent', reason);
+    this.#hooks.onRequest?.(declaration.address);
+    if (reason === null) return result.stdout;
     const remedy = result.end === 'exited' ? this.#createByHand(command) : '';
     const refusal = refusalOf(reason, result.end === 'exited' ? result.stderr : '', this.operation);
     throw this.#failed(refusal, operationInError(result), remedy);

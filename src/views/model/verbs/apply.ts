@@ -109,7 +109,9 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
           ...stackLines(report, options, (own) =>
             outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) }),
           ),
-          ...(options.verbose ? [] : unlistedWaits(report.steps, options)),
+          ...(options.verbose
+            ? []
+            : [...unsentUpdates(report.steps, labelOf), ...unlistedWaits(report.steps, options)]),
           ...preflightSummary(report.steps),
           ...(report.head === null || !wantsEverything(options) ? [] : [`Last log row: ${escapeText(report.head)}`]),
           ...heldLines(named, listed, options, hinted),
@@ -145,6 +147,17 @@ function pendingSentence(steps: readonly AppliedStep[]): string {
       .map((one) => `${step.address} (${pendingWords(one) ?? 'in a failed state'})`),
   );
   return named.length === 0 ? '' : escapeText(` Still open: ${named.join(', ')}.`);
+}
+
+/** The plan showed these changes, and the report counts their steps as unchanged. */
+function unsentUpdates(steps: readonly AppliedStep[], labelOf: (address: string) => string): readonly Line[] {
+  return steps
+    .filter(({ outcome, change }) => outcome === 'noop' && change !== 'create')
+    .flatMap(({ address, diagnostics }) =>
+      diagnostics
+        .filter(({ code }) => code === 'NO_WRITE_NEEDED')
+        .map((note) => escapeText(`${labelOf(address)}: ${detailText(note)}`)),
+    );
 }
 
 /** The report does not list an unchanged step, so these lines say what it waits for. */

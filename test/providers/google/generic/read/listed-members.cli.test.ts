@@ -171,7 +171,7 @@ it('replaces no machine whose group would not take it back in this plan', async 
 it("adds a group's only machine again, although the apply reads the group anew after the replacement", async () => {
   const cloud = await openProject();
   await applySteps(cloud, [...MACHINES, group(['{{ steps.a.resource.selfLink }}'])]);
-  await planAndApply(cloud.slow, '--replace', 'a');
+  await planAndApply(cloud, '--replace', 'a');
   expect(memberWrites(cloud).map(([method]) => method)).toEqual(['addInstances']);
 });
 

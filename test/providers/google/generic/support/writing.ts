@@ -1,7 +1,7 @@
 import { type Cloud, cloudOf, ORG } from '../../support/cloud.ts';
 
 export const P = 'projects/acme-logs';
-export const open = (operationPolls = 0) =>
+export const open = (operationPolls = 1) =>
   cloudOf({ operationPolls, seed: { projects: [{ projectId: 'acme-logs', parent: ORG }] } });
 
 export function answerOnce(cloud: Cloud, method: string, status: number, body: object): void {

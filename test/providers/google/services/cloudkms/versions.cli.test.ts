@@ -75,7 +75,7 @@ describe("the revision of a key's step", () => {
     cloud.emulator.addFault({ method: 'POST', path: 'cryptoKeyVersions', action: { kind: 'resetAfter' } });
     expect((await cloud.converge()).code).toBe(7);
     cloud.emulator.clearFaults();
-    await cloud.slow.applied();
+    await cloud.applied();
     expect([(await states(cloud)).length, await primary(cloud)]).toEqual([2, '2']);
   });
 

@@ -148,7 +148,7 @@ describe('a change that needs a stopped machine', () => {
     const { digest } = await plan(LARGER, ALLOWED);
     refuseOnce(cloud, 'start');
     await cloud.apply(digest);
-    expectExit(await cloud.slow.apply(digest), 0);
+    expectExit(await cloud.apply(digest), 0);
     expect(await read(cloud)).toMatchObject({ status: 'RUNNING' });
   });
 

@@ -1,0 +1,209 @@
+// A planned write ends well only if a request has left for it, or if a read and a row of `REASONS` show that it needs
+// none. A provider's word is not enough for either.
+
+import { isModifier } from '../core/changes/differences.ts';
+import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import { hasPendingWrite } from '../core/documents/plan.ts';
+import type { PresentObservation } from '../core/steps/action-spec.ts';
+import { display, isKnown, jsonEquals, type ValueObject } from '../core/values/value.ts';
+import { readSessions } from '../ownership/cloud-readers.ts';
+import { comesWithNewContainer } from '../plan/decide/built-in-parts.ts';
+import { settleIntent } from '../plan/intents/resolve-intent.ts';
+import type { StepRun } from '../plan/step-run.ts';
+import type { WriteResult } from '../providers/write-records.ts';
+import { type Execution, providerOf } from './execution-state.ts';
+import { observeAgain } from './read-again.ts';
+import { waitingMovers } from './revoke-after-grant.ts';
+import { earlierSharer } from './shared-claims.ts';
+
+/** A planned write, for which a new read shows nothing to change. */
+interface Unsent {
+  readonly execution: Execution;
+  readonly run: StepRun;
+  /** The step's values in the plan, with those that were unknown. */
+  readonly desired: ValueObject;
+  /** The same with all results filled in. */
+  readonly resolved: ValueObject;
+  /** The plan's read of the resource that was to be updated. Null for a create. */
+  readonly before: PresentObservation | null;
+  readonly now: PresentObservation;
+}
+
+/**
+ * The reasons why a create or an update may end without a request. The first that holds is reported. A delete has two
+ * of its own: its resource is gone, or a step turns out to declare that resource (`heirOf`).
+ */
+const REASONS: readonly { holds(unsent: Unsent): boolean; says(unsent: Unsent): string }[] = [
+  { holds: wasWrittenByOtherStack, says: () => "another stack's step has made the change" },
+  { holds: hasArrived, says: () => 'the request of an interrupted run has arrived' },
+  {
+    holds: ({ run }) => run.deletion !== null && run.beforeDelete === null,
+    says: () => 'it needs no replacement after all',
+  },
+  {
+    holds: ({ run }) => wasPlannedForReplacement(run),
+    says: () => 'the resource that it uses was not replaced after all',
+  },
+  {
+    holds: ({ run, before, now }) => before === null && !hasWriteOnlyValues(run, now),
+    says: () => 'the resource exists already, as declared',
+  },
+  {
+    holds: (unsent) => isEmptyPart(unsent) && waitingMovers(unsent.run).length > 0,
+    says: () => 'only revocations are left, and they have to wait',
+  },
+  { holds: isEmptyPart, says: () => 'its list is as declared already' },
+  {
+    holds: ({ before, now }) => before?.rotation?.makesKey === false && now.rotation === undefined,
+    says: () => 'its old keys are gone already',
+  },
+  {
+    holds: (unsent) => everyField(unsent, wasUnknown),
+    says: (unsent) => `${fieldNames(unsent)} was unknown in the plan, and turned out unchanged`,
+  },
+  {
+    holds: (unsent) => everyField(unsent, (one, field) => wasUnknown(one, field) || hasMoved(one, field)),
+    says: (unsent) => `${fieldNames(unsent)} got the declared value after the plan`,
+  },
+];
+
+/**
+ * The notes for a planned write that the read `now` shows as needless. Null if the step still has something to change,
+ * or if no reason explains why it has not.
+ */
+export function whyNeedless(execution: Execution, run: StepRun, now: StepRun): readonly Diagnostic[] | null {
+  if (now.change !== 'none') return null;
+  // The outcome `absent` says it all.
+  if (run.kind === 'delete') return [];
+  if (now.live === null) return null;
+  const { desired, live } = run.asPlanned ?? run;
+  const unsent = {
+    execution,
+    run,
+    desired,
+    resolved: now.desired,
+    before: run.write === 'create' ? null : live,
+    now: now.live,
+  };
+  const reason = REASONS.find(({ holds }) => holds(unsent))?.says(unsent);
+  return reason === undefined ? null : [run.locate(diagnostic('NO_WRITE_NEEDED', `No write was needed: ${reason}.`))];
+}
+
+/** For a prune: the step whose name or member was unknown in the plan, and now resolves to the pruned resource. */
+export function heirOf({ namedLate }: Execution, run: StepRun): StepRun | undefined {
+  if (!run.item.isPruned) return undefined;
+  const keys = (run.item.declaration.sameAs ?? [run.urn ?? '']).map((urn) => run.ownership.keyOf(urn));
+  return namedLate.find(({ urn }) => urn !== null && keys.includes(run.ownership.keyOf(urn)));
+}
+
+/** Whether the step was planned for a new resource, as a machine that its group must add again, but the old one stayed. */
+export function wasPlannedForReplacement({ dependencies }: StepRun): boolean {
+  return dependencies.some((other) => other.change === 'replace' && other.endedAs('noop'));
+}
+
+function wasWrittenByOtherStack({ execution, run }: Unsent): boolean {
+  const other = earlierSharer(execution, run);
+  return other !== undefined && hasPendingWrite(other) && other.endedAs('changed', 'noop');
+}
+
+/** A built-in part exists whether or not its write has arrived, so that shows nothing of its write-only values. */
+function hasArrived({ run, now }: Unsent): boolean {
+  const { settlement } = run;
+  if (settlement === null || settlement.verdict === 'done' || settlement.open.intent.operation !== run.write)
+    return false;
+  if (comesWithNewContainer(run) && hasWriteOnlyValues(run, now)) return false;
+  return settleIntent(run, settlement.open, { seen: now, finding: null }).verdict === 'done';
+}
+
+/** Whether the step has a value that the read `now` could not compare, such as a password. */
+function hasWriteOnlyValues({ item }: StepRun, now: PresentObservation): boolean {
+  const secrets = item.declaration.secrets?.size ?? 0;
+  return secrets > (now.comparedSecrets?.length ?? 0) || now.warnings.some(({ code }) => code === 'WRITE_ONLY');
+}
+
+/** Each part of a split update has a read of its own for a plan. */
+function isEmptyPart({ run, before }: Unsent): boolean {
+  return run.isPartOfUpdate && before?.change.kind === 'none';
+}
+
+/** An update without differing fields, such as a restart or a second try of a deploy, has none that could explain it. */
+function everyField(unsent: Unsent, isExplained: (unsent: Unsent, field: string) => boolean): boolean {
+  const { before } = unsent;
+  const fields = before === null || before.restart === 'interrupted' ? [] : Object.keys(before.change.diff);
+  return fields.length > 0 && fields.every((field) => isExplained(unsent, field));
+}
+
+/** No read has a modifier, such as the sources of a password. So its value must equal the one that the plan compared. */
+function wasUnknown({ desired, resolved, before }: Unsent, field: string): boolean {
+  if (isKnown(desired[field] ?? null)) return false;
+  return !isModifier(field) || jsonEquals(display(resolved[field] ?? null), before?.actual[field] ?? null);
+}
+
+/** Compares the cloud's own values, which have neither the log's write-only values nor a source's content. */
+function hasMoved({ before, now }: Unsent, field: string): boolean {
+  return !isModifier(field) && !jsonEquals(before?.change.before[field] ?? null, now.change.before[field] ?? null);
+}
+
+function fieldNames({ before }: Unsent): string {
+  return shortList(Object.keys(before?.change.diff ?? {}));
+}
+
+/** The error of a create whose resource has appeared, and may lack the step's write-only values. */
+export function metOthersResource(run: StepRun): Diagnostic {
+  const detail =
+    "the plan wanted to create this resource, but it exists by now. No read shows whether it has the step's write-only values, such as a password. It was not touched.";
+  return run.locate(diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' }));
+}
+
+function notSent(change: string): WriteResult {
+  const detail = `the plan wanted to ${change} this resource, but no request was sent, and nothing shows that it needs none.`;
+  const hint = 'Plan and apply again. If the step fails in the same way, that is a fault of infra: please report it.';
+  return { kind: 'failed', why: diagnostic('WRITE_NOT_SENT', detail, { hint }) };
+}
+
+/** Counts the requests of one call to a provider, and holds the provider's results against them. */
+export class SentRequests {
+  readonly #addresses = new Set<string>();
+
+  /** For `WriteHooks.onRequest`. */
+  readonly count = (address: string): void => void this.#addresses.add(address);
+
+  /** The results of the steps' writes. A success without a request becomes `noop` if it has a reason, or else fails. */
+  check(execution: Execution, runs: readonly StepRun[], results: readonly WriteResult[]): Promise<WriteResult[]> {
+    const sessions = readSessions();
+    const checked = runs.slice(0, results.length).map(async (run, index) => {
+      const result = results[index] as WriteResult;
+      if ('why' in result || this.#isBacked(run, result)) return result;
+      const now = await observeAgain(execution, run, run.desired, sessions(providerOf(run))).catch(causeOf);
+      return 'code' in now ? ({ kind: 'failed', why: now } as const) : withoutRequest(execution, run, result, now);
+    });
+    return Promise.all(checked);
+  }
+
+  /** The result of a delete that no step of a plan stands for. Without a request, a new read must show it as gone. */
+  async checkDelete(result: WriteResult, isGone: () => Promise<boolean>): Promise<WriteResult> {
+    if ('why' in result || this.#addresses.size > 0) return result;
+    return (await isGone()) ? result : notSent('delete');
+  }
+
+  #isBacked({ address, settlement, write, item }: StepRun, { kind }: WriteResult): boolean {
+    const hasLeft = this.#addresses.has(address);
+    // The cloud has answered a delete with "not found", or has stored a grant under its member's other address.
+    if (kind === 'noop') return hasLeft && (write === 'delete' || item.spec.isGrant === true);
+    return hasLeft || (settlement?.open.intent.operation === write && settlement.verdict !== 'done');
+  }
+}
+
+type Success = Extract<WriteResult, { kind: 'done' | 'noop' }>;
+
+function withoutRequest(execution: Execution, run: StepRun, claimed: Success, now: StepRun): WriteResult {
+  if (now.observation?.kind === 'unreadable') return { kind: 'failed', why: now.observation.why };
+  const notes = whyNeedless(execution, run, now);
+  if (notes === null) {
+    const isOthers = run.write === 'create' && now.change === 'none' && !comesWithNewContainer(run);
+    return isOthers ? { kind: 'stale', why: metOthersResource(run) } : notSent(run.change);
+  }
+  const { id = claimed.id, resource = null, undeclared, readiness, creationMark } = now.live ?? {};
+  const result = claimed.kind === 'noop' ? claimed : { id, resource, undeclared, readiness, creationMark };
+  return { ...result, kind: 'noop', warnings: [...(claimed.warnings ?? []), ...notes] };
+}
