@@ -159,7 +159,7 @@ export interface ActionCatalogue {
  * The part of a provider's catalogue that `ownership` uses. It works out a resource's identity, containers and
  * protection from the resource's fact alone.
  */
-export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
+export interface OwnershipCatalogue extends DangerCatalogue {
   /** The URN of the step's resource. Null for a read step, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /** Translates a fact that another tool wrote: returns its URN and desired values in `infra`'s form. */

@@ -6,6 +6,7 @@ import {
   type FindUndeclared,
   isMovedByCloud,
   type Judge,
+  KEY_MARKS,
   PRESENT,
   type UndeclaredFields,
   unrecordedKeys,
@@ -20,6 +21,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { isAtOrBelow } from '../../core/value-paths.ts';
 import { jsonEquals, omit } from '../../core/values/value.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
+import { sideEffectsOf } from './interrupted-updates.ts';
 import { undeclaredDifferences, withOpenChanges } from './unresolved-drift.ts';
 
 // Puts the baseline into a step's facts. A baseline records the live fields that no step declares, so that `drift` can
@@ -33,6 +35,18 @@ import { undeclaredDifferences, withOpenChanges } from './unresolved-drift.ts';
  */
 export function withFreshBaseline(fact: ProviderFact, undeclared: FindUndeclared | undefined): ProviderFact {
   return undeclared === undefined ? fact : withBaseline(fact, baselineOf(undeclared(fact.desired)));
+}
+
+/** Returns the fact with the live values at `paths` in its baseline. The rest of the baseline stays. */
+export function withAcceptedPaths(
+  fact: ProviderFact,
+  paths: readonly string[],
+  undeclared?: FindUndeclared,
+): ProviderFact {
+  if (paths.length === 0 || undeclared === undefined) return fact;
+  const keys = paths.flatMap((path) => [path, KEY_MARKS + path]);
+  const live = Object.entries(baselineOf(undeclared(fact.desired))).filter(([key]) => keys.includes(key));
+  return withBaseline(fact, { ...omit(fact.memory?.baseline ?? {}, keys), ...Object.fromEntries(live) });
 }
 
 /**
@@ -66,7 +80,9 @@ export function withCarriedBaseline(
   // A move by the cloud is accepted, or it would turn into drift when a step turns the autoscaler off.
   const changed = differencesSince(baseline, found, judge).filter(({ path }) => !isMovedByCloud(path, found));
   const settled = written === undefined ? [] : revertedToDefault(run, baseline, now);
-  const unaccepted = [...changed, ...dangerous].filter(({ path }) => !settled.includes(path));
+  // An interrupted update that this write finishes may have had effects already.
+  const ours = run.settlement && run.live ? sideEffectsOf(run.settlement.open, run, run.live) : [];
+  const unaccepted = [...changed, ...dangerous].filter(({ path }) => !settled.includes(path) && !ours.includes(path));
   const pending = [...unaccepted.map(({ path }) => path), ...unrecorded];
   const read = written === undefined ? now : seen(fact.desired);
   const fields = [...Object.keys(run.diff), ...(run.live?.change.followed ?? []).map(({ path }) => path)];

@@ -5,8 +5,9 @@ import { jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { namesakeOf, type Ownership } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
-import { withFreshBaseline } from '../facts/baselines.ts';
+import { withAcceptedPaths, withFreshBaseline } from '../facts/baselines.ts';
 import { asCreated, asNotCreated } from '../facts/creation-keys.ts';
+import { sideEffectsOf } from '../facts/interrupted-updates.ts';
 import type { Author } from '../facts/log-entries.ts';
 import { withFormerSources } from '../facts/result-sources.ts';
 import { withRename } from '../facts/step-facts.ts';
@@ -91,11 +92,13 @@ function factOfWrite({ author, logged, finding, seen }: Inquiry, unapplied: read
   const intended = fulfilledFact(logged, 'id' in answer ? answer.id : null);
   const former = unapplied.length === 0 ? null : author.ownership.entryOf(intended.urn, intended.stack);
   const fact = withSpellings(withFormerSources(withoutFields(intended, unapplied), former), seen);
+  const undeclared = seen.kind === 'present' ? seen.undeclared : undefined;
   // The intent of an update has the mark and the baseline from before the update.
-  if (logged.intent.operation !== 'create') return withLaterClaims(author, fact);
+  if (logged.intent.operation !== 'create')
+    return withLaterClaims(author, withAcceptedPaths(fact, sideEffectsOf(logged, author, seen), undeclared));
   const creationMark = 'creationMark' in answer ? answer.creationMark : undefined;
   const created = asCreated(fact, { creationMark, isUnproven: !wasAnswered(logged) });
-  return withLaterClaims(author, withFreshBaseline(created, seen.kind === 'present' ? seen.undeclared : undefined));
+  return withLaterClaims(author, withFreshBaseline(created, undeclared));
 }
 
 function asFound({ author }: Inquiry, fact: ProviderFact): ProviderFact {
