@@ -21,7 +21,7 @@ import { type SuccessOf, successRow } from '../core/log/job-success.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
-import { isAboutReadiness } from '../core/steps/readiness.ts';
+import { isAboutReadiness, isAboutStop } from '../core/steps/readiness.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { placeNames } from '../ownership/place-names.ts';
 import { type Planning, startPlanning } from '../plan/context.ts';
@@ -228,7 +228,8 @@ async function execute(apply: PlannedApply, plan: Plan): Promise<Executed> {
     for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
     const asPlanned = shown.get(address);
     if (asPlanned === undefined) return;
-    const step = showApplied(withKnownValues(withPolicyWarnings(asPlanned, run), run, results), end, urn);
+    const known = withKnownValues(withPolicyWarnings(asPlanned, run), run, results);
+    const step = showApplied(withoutFinishedRestart(known, run, end), end, urn);
     outcomes.set(address, { ...step, asPlanned: { dangers: asPlanned.dangers, diagnostics: asPlanned.diagnostics } });
     ports.emit({ type: 'step_outcome', step });
   };
@@ -285,6 +286,12 @@ function reportOf(apply: PlannedApply, plan: Plan, executed: Executed): Omit<App
 
 function recordedBy({ provider_fact: fact }: AppliedStep) {
   return fact === null ? [] : { resourceId: fact.resource_id ?? null, lastDesired: fact.desired };
+}
+
+/** Once the step has finished an earlier run's restart, the plan's warnings about a stopped machine are untrue. */
+function withoutFinishedRestart(shown: PlanStep, { live }: StepRun, { outcome }: StepEnd): PlanStep {
+  const isFinished = live?.restart === 'interrupted' && (outcome === 'changed' || outcome === 'noop');
+  return isFinished ? { ...shown, diagnostics: shown.diagnostics.filter((one) => !isAboutStop(one)) } : shown;
 }
 
 /** The planned step with its outcome, as the report shows it. `urn` is used if the plan did not know the URN yet. */

@@ -53,6 +53,17 @@ export function isAboutReadiness({ code }: Diagnostic): boolean {
   return Object.values<string>(CODES).includes(code);
 }
 
+/** The warning for a machine that an interrupted apply has stopped for an update, and that does not run yet. */
+export function unfinishedRestart(hint: Hint | null = null): Diagnostic {
+  const detail = 'Another run stopped the machine, and has not finished its restart. `apply` starts it.';
+  return diagnostic('MACHINE_STOPPED', detail, { hint });
+}
+
+/** Whether the warning says that a machine is stopped. */
+export function isAboutStop({ code }: Diagnostic): boolean {
+  return code === 'MACHINE_STOPPED' || code === 'ADDRESS_LOST';
+}
+
 export function isScheduledDestruction({ code }: Diagnostic): boolean {
   return code === 'DESTRUCTION_SCHEDULED';
 }

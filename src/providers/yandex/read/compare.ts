@@ -12,6 +12,7 @@ import { withoutOption } from '../../../core/secrets/env-and-header-values.ts';
 import type { Rendered } from '../../../core/secrets/secret.ts';
 import { hideLike } from '../../../core/secrets/secret-keys.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
+import { unfinishedRestart } from '../../../core/steps/readiness.ts';
 import { type Keys, mapLeaves, memberAt } from '../../../core/value-paths.ts';
 import { isHidden, OTHER_SECRET, REDACTED } from '../../../core/values/redaction-marks.ts';
 import {
@@ -102,8 +103,8 @@ export function compare(
   const warnings: string[] = [];
   if (state === 'assumed')
     warnings.push(`yc does not show the ${input.hiddenNoun} of this ${noun}; it is taken to be as declared.`);
-  const staysStopped = restart === 'interrupted' ? '' : ' infra does not start a resource that somebody has stopped.';
-  if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.${staysStopped}`);
+  if (['STOPPED', 'STOPPING'].includes(live.status) && restart !== 'interrupted')
+    warnings.push(`Its status is ${live.status}. infra does not start a resource that somebody has stopped.`);
   return {
     actual,
     undeclared: undeclaredOf(live),
@@ -125,6 +126,7 @@ export function compare(
       ),
       ...notes.filter((note) => !isError(note)),
       ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
+      ...(restart === 'interrupted' ? [unfinishedRestart()] : []),
     ],
     ...(restart === null ? {} : { restart }),
     ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target), successorNeeds: NEEDS_NEW_DISK }),
@@ -360,8 +362,11 @@ function concealed({ kind, fields }: Live, { desired, recorded, mayShow }: Compa
   );
 }
 
+/** A stopped machine is `UPDATING` while it is changed, and one that is `STARTING` may still fail to start. */
+const DURING_RESTART = ['STOPPING', 'STOPPED', 'UPDATING', 'STARTING'];
+
 function restartOf({ kind, status }: Live, { declaration, interrupted }: Compared, changed: readonly string[]) {
-  if (interrupted?.wasRestarting && ['STOPPED', 'STOPPING'].includes(status)) return 'interrupted';
+  if (interrupted?.wasRestarting && DURING_RESTART.includes(status)) return 'interrupted';
   const needsStop = kindOf(kind).fields.some(
     (field) => field.change === 'restart' && changed.includes(fieldKey(field)),
   );

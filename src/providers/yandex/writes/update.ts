@@ -34,7 +34,8 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   // A late variable may spoil the file, and that must show before the first command.
   if (COMPOSE.digest in planned.change.diff) await contentToSend(COMPOSE, write.operation, yc.userData);
   const read = async () => withItems(write, await readWhole(yc, definition, id));
-  const before = await (definition.requests.isSlow ? write.whenIdle(read) : read());
+  const mayBeBusy = definition.requests.isSlow || planned.restart === 'interrupted';
+  const before = await (mayBeBusy ? write.whenIdle(read) : read());
   if (!mayManage(before, declaration))
     throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
   const reservedIp = await ipToAdd(write, before);

@@ -71,7 +71,7 @@ const ROLLBACK_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, interva
 /** An operation that can't be read this often in a row is left to the next run. */
 const MOST_UNREAD_POLLS = 10;
 /** The statuses in which a resource takes no further operation. */
-const BUSY: readonly string[] = ['CREATING', 'UPDATING', 'PROVISIONING', 'RECONCILING', 'STARTING'];
+const BUSY: readonly string[] = ['CREATING', 'UPDATING', 'PROVISIONING', 'RECONCILING', 'STARTING', 'STOPPING'];
 
 const PARTLY_UPDATED = diagnostic('PARTLY_DONE', 'The first commands of the update succeeded.', {
   hint: 'Plan again: the plan shows what is left.',

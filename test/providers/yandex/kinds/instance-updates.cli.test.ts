@@ -86,6 +86,45 @@ test.each([
   expect((await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
 });
 
+test.each([
+  ['stop', 'STOPPING', 'apply'],
+  ['update', 'UPDATING', 'apply'],
+  ['update', 'UPDATING', 'recover'],
+  ['update', 'STARTING', 'recover'],
+] as const)('after a lost %s, a machine that is %s during the next %s runs in the end', async (verb, status, next) => {
+  const cloud = await withMachine();
+  const lag = (lagReads: number) =>
+    cloud.fake.change(({ resources }) => {
+      for (const machine of Object.values(resources.instance)) Object.assign(machine, { lagStatus: status, lagReads });
+    });
+  declareServices(cloud, RESIZED);
+  cloud.fake.addFaults({ match: `compute instance ${verb}`, nth: 1, action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  lag(8);
+  if (next === 'recover') {
+    await cloud.recover('playbook.yaml');
+    lag(0);
+  }
+  await settled(cloud);
+  expect(machineOf(cloud)).toMatchObject({ status: 'RUNNING', cores: 4 });
+});
+
+test('the plan of an unfinished restart says that the machine is started, and the report has no word of its stop', async () => {
+  const cloud = await withMachine();
+  declareServices(cloud, RESIZED);
+  cloud.fake.addFaults({ match: 'compute instance update', nth: 1, action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  const { plan } = await cloud.plan();
+  const warnings = (steps: typeof plan.steps) =>
+    steps.flatMap(({ diagnostics }) => diagnostics).filter(({ severity }) => severity === 'warning');
+  expect(warnings(plan.steps)).toMatchObject([
+    { code: 'ADDRESS_LOST' },
+    { code: 'MACHINE_STOPPED', detail: expect.stringContaining('`apply` starts it') },
+  ]);
+  const { code, report } = await cloud.apply(plan.digest);
+  expect([code, warnings(report.steps)]).toEqual([0, []]);
+});
+
 test('a machine that an interrupted resize left stopped can be destroyed', async () => {
   const cloud = await withMachine();
   declareServices(cloud, RESIZED);

@@ -2,6 +2,7 @@ import { ALLOW_RESTART, stepEdit } from '../../../../core/advised-edits.ts';
 import { type Advice, advice, type Hint, onRealCloud, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { unfinishedRestart } from '../../../../core/steps/readiness.ts';
 import { isRelated } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { withRefusals } from '../../../kit/build-change.ts';
@@ -40,6 +41,8 @@ export const NEEDS_STOP = [
 
 const STOPPED = ['TERMINATED', 'STOPPED'];
 const STOPPING = ['STOPPING', 'PENDING_STOP'];
+/** Such a start may still fail, as in a zone without room. */
+const STARTING = ['PROVISIONING', 'STAGING'];
 
 const hasStatus = (machine: JsonObject, statuses: readonly string[]) => statuses.includes(textAt(machine, 'status'));
 
@@ -73,13 +76,8 @@ function withRestartNeed(
   // The warnings added here replace the general one that the machine is stopped.
   const others = seen.warnings.filter(({ code }) => code !== 'OUT_OF_SERVICE');
   const warned = (warning: Diagnostic) => ({ ...seen, warnings: [...others, warning] });
-  if (wasRestarting && isStoppedOrStopping(live)) {
-    const detail = 'Another run stopped the machine, and has not started it. `apply` starts it.';
-    return {
-      ...warned(diagnostic('MACHINE_STOPPED', detail, { hint: startCommand(resource) })),
-      restart: 'interrupted',
-    };
-  }
+  if (wasRestarting && (isStoppedOrStopping(live) || (declared === '' && hasStatus(live, STARTING))))
+    return { ...warned(unfinishedRestart(startCommand(resource))), restart: 'interrupted' };
   if (isStoppedOrStopping(live)) {
     const detail = 'The machine is stopped, and `apply` leaves it so.';
     return isAllowed ? warned(diagnostic('MACHINE_STOPPED', detail, { hint: startCommand(resource) })) : seen;
@@ -105,7 +103,8 @@ export const RESTART: AroundWrite = { methods: stopAndStart, desired: duringRest
 
 function stopAndStart({ restart, resource }: PresentObservation) {
   if (restart === undefined) return {};
-  return hasStatus(objectOf(resource), STOPPED) ? { after: 'start' } : { before: 'stop', after: 'start' };
+  const needsNoStop = hasStatus(objectOf(resource), restart === 'interrupted' ? [...STOPPED, ...STARTING] : STOPPED);
+  return needsNoStop ? { after: 'start' } : { before: 'stop', after: 'start' };
 }
 
 /** During a restart, the declared status is left to the final start. */

@@ -137,7 +137,9 @@ describe('a change that needs a stopped machine', () => {
     fail(cloud);
     expect((await cloud.apply(digest)).stdout).toContain('may still be stopped');
     expect((await plan(LARGER, ALLOWED)).diagnostics.map(({ code }) => code)).toContain('MACHINE_STOPPED');
-    expectExit(await cloud.apply(digest), 0);
+    const finished = await cloud.apply(digest);
+    expectExit(finished, 0);
+    expect(finished.stdout).not.toMatch(/MACHINE_STOPPED|OUT_OF_SERVICE/);
     expect(await read(cloud)).toMatchObject({ status: 'RUNNING', machineType: expect.stringMatching(/standard-4$/) });
     await cloud.outOfBand('POST', `${URL}/stop`);
     expect((await plan(LARGER, ALLOWED)).change).toBe('none');
@@ -149,6 +151,19 @@ describe('a change that needs a stopped machine', () => {
     refuseOnce(cloud, 'start');
     await cloud.apply(digest);
     expectExit(await cloud.apply(digest), 0);
+    expect(await read(cloud)).toMatchObject({ status: 'RUNNING' });
+  });
+
+  it('does not forget a restart while the machine is starting, because that start may fail', async () => {
+    const { cloud, plan } = await plain();
+    const { digest } = await plan(LARGER, ALLOWED);
+    refuseOnce(cloud, 'start');
+    await cloud.apply(digest);
+    const body = { ...Object(await read(cloud)), status: 'STAGING' };
+    cloud.emulator.addFault({ method: 'GET', path: `${URL}$`, action: { kind: 'respond', status: 200, body } });
+    await cloud.run(['recover', 'playbook.yaml']);
+    cloud.emulator.clearFaults();
+    await cloud.applied();
     expect(await read(cloud)).toMatchObject({ status: 'RUNNING' });
   });
 
