@@ -56,7 +56,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
     }),
     ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];
-  const { outputs, known, warnings } = showOutputs(prepared, byAddress);
+  const { outputs, known, unknowns, warnings } = showOutputs(prepared, byAddress);
   const outputsRead = outputsReadBy(playbook);
   const plan: Plan = {
     format_version: FORMAT_VERSION,
@@ -78,6 +78,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       context.ownership.model.owned.values(),
       runs.map(({ provider }) => provider),
     ),
+    ...(unknowns.length > 0 && { unknown_outputs: unknowns }),
     ...(published && { output_changes: published.map(showOutputChange) }),
     ...(outputsRead.length > 0 && { outputs_read: outputsRead }),
     ...(authorities && { kept: authorities.kept }),

@@ -77,6 +77,7 @@ export function showStep(run: PlannedStep): PlanStep {
     hasOtherId: hasOtherId(run.owned, live),
     namesNobody: namesNobody(item.declaration),
   };
+  if (shown.unknown.length > 0) shown.withUnknowns = run.kind === 'read' ? [desired, step.input] : desired;
   if (step.file?.packedNames) shown.packedNames = step.file.packedNames;
   if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
   if (run.change === 'replace') shown.resets = resetsOf(run);

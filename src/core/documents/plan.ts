@@ -5,6 +5,7 @@ import type { ProviderFact } from '../log/facts.ts';
 import type { Priced } from '../prices/price.ts';
 import type { PlannedRequest, Words, WriteChange } from '../steps/action-spec.ts';
 import type { Hold, ShownHold } from '../steps/hold-reasons.ts';
+import type { Value } from '../values/value.ts';
 import { type CHANGES, OUTCOMES, SUMMARY_KEYS, type VERDICTS } from './enums.ts';
 import type { LeftOut } from './inventory.ts';
 import type { Printed } from './schemas/parts.ts';
@@ -92,6 +93,8 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
   readonly namesNobody?: boolean;
   /** A module leaves its own step out, or "Not checked" counts it already. Not part of the JSON. */
   readonly isRoutineSkip?: boolean;
+  /** The step's values with their marks, if any is unknown. A report words their placeholders. Not part of the JSON. */
+  readonly withUnknowns?: Value;
   /** The files of the step's archive. The JSON has them as the keys of `input.archive`. */
   readonly packedNames?: readonly string[];
   /** The reason as data for why the step is `held`, or for why `destroy` skips it. Not part of the JSON. */
@@ -122,6 +125,8 @@ export interface Plan extends Omit<Printed<typeof PLAN_KEYS>, DerivedPlanKeys> {
   readonly kept?: readonly LeftOut[];
   /** The names of folders, projects and other resources with opaque ids, by those ids. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
+  /** The outputs' unknown values, whose placeholders a report words. Not part of the JSON. */
+  readonly unknown_outputs?: Value;
   /** The names of the outputs that no change of the plan affects. Not part of the JSON. */
   readonly unchanged_outputs?: readonly string[];
   /** A plan of its playbooks prunes without `--prune`. Not part of the JSON. */

@@ -126,7 +126,12 @@ function isSecretPairText(element: Rendered | undefined): boolean {
 export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
   const text = String(leaf);
-  return (isSecretPlace(root, keys) && !isPublicText(text)) || CREDENTIAL_TEXT.test(text) || INLINE_PASSWORD.test(text);
+  return (isSecretPlace(root, keys) && !isPublicText(text)) || hasSecretForm(text, false);
+}
+
+/** Whether the text is secret under any name: a URL with a password, or as a list's element `--db-password=x`. */
+export function hasSecretForm(text: string, isElement: boolean): boolean {
+  return CREDENTIAL_TEXT.test(text) || INLINE_PASSWORD.test(text) || (isElement && isSecretPairText(text));
 }
 
 /**

@@ -144,6 +144,9 @@ export interface Reference {
   readonly refusal?: { readonly detail: string; readonly hint: string };
 }
 
+/** A part of an unknown string: literal text, a result, or the results from which an expression computes the part. */
+export type Piece = string | Reference | { readonly from: readonly Reference[] };
+
 /** A template that applies a filter or a condition to a step's result. It is evaluated once that result is known. */
 export class DeferredTemplate {
   readonly text: string;
@@ -155,15 +158,23 @@ export class DeferredTemplate {
   readonly required: readonly Reference[];
   // The function is private, so that a value which contains this template can still be compared and serialised.
   readonly #evaluate: (lookup: ReferenceLookup) => Json | undefined;
+  readonly #pieces: (() => readonly Piece[]) | undefined;
 
   constructor(
-    { text, fingerprint, required }: Omit<DeferredTemplate, 'evaluate'>,
+    { text, fingerprint, required }: Pick<DeferredTemplate, 'text' | 'fingerprint' | 'required'>,
     evaluate: (lookup: ReferenceLookup) => Json | undefined,
+    pieces?: () => readonly Piece[],
   ) {
     this.text = text;
     this.fingerprint = fingerprint;
     this.required = required;
     this.#evaluate = evaluate;
+    this.#pieces = pieces;
+  }
+
+  /** The text around the template's expressions. It may contain a password, so judge it before you show it. */
+  pieces(): readonly Piece[] | undefined {
+    return this.#pieces?.();
   }
 
   /** The template's value. Undefined while a result that it needs is not known. Throws DiagnosticError. */
@@ -209,11 +220,16 @@ export function joined(pieces: readonly (string | Unknown)[]): string | Unknown 
     fingerprint: sha256Hex(canonicalJson(pieces)),
     required: unknowns.flatMap(requiredBy),
   };
-  const template = new DeferredTemplate(origin, (lookup) => {
+  const evaluate = (lookup: ReferenceLookup) => {
     const values = resolveValue(pieces, lookup, (inner) => inner.evaluate(lookup));
     return isKnown(values) ? listOf(values).map(scalarText).join('') : undefined;
-  });
-  return deferred(template, referencesIn(unknowns));
+  };
+  return deferred(new DeferredTemplate(origin, evaluate, () => pieces.flatMap(piecesIn)), referencesIn(unknowns));
+}
+
+export function piecesIn(value: string | Unknown): readonly Piece[] {
+  if (typeof value === 'string') return [value];
+  return value.parts ?? value.template?.pieces() ?? [{ from: value.refs }];
 }
 
 /**

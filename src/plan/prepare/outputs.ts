@@ -3,7 +3,15 @@ import { stackPrefix } from '../../core/steps/address.ts';
 import { isSecretOutput, isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
-import { display, OMITTED, referencesIn, requiredBy, unknownsIn, type Value } from '../../core/values/value.ts';
+import {
+  display,
+  OMITTED,
+  referencesIn,
+  requiredBy,
+  undecidedIn,
+  unknownsIn,
+  type Value,
+} from '../../core/values/value.ts';
 import type { LinkRequest } from './link-steps.ts';
 import { asShown, type Results, resolveReferences, type StepResult } from './references.ts';
 
@@ -79,7 +87,8 @@ export function showOutputs(
     .flatMap((one) => [...one.errors, ...comingErrors(one)])
     .map((one): Diagnostic => ({ ...one, severity: 'warning' }));
   const known = all.filter((_, index) => unknownsIn(resolved[index]?.value ?? null).length === 0);
-  return { outputs, known, warnings };
+  const unknowns = undecidedIn(resolved.map(({ value }) => value));
+  return { outputs, known, unknowns, warnings };
 }
 
 /** The errors that an output is sure to have once its results are known. */

@@ -4,13 +4,17 @@ import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, failure, scrubbed } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { mapLeaves } from '../../core/value-paths.ts';
+import { textWith } from '../../core/values/readable-unknowns.ts';
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import {
   DeferredTemplate,
   deferred,
+  isUnknown,
   lazily,
   mapMembers,
   OMITTED,
+  type Piece,
+  piecesIn,
   type Reference,
   type ReferenceLookup,
   readReference,
@@ -24,10 +28,10 @@ import {
 import { closePayload, lateSecret, sourceOfResult } from '../secrets/deferred-secrets.ts';
 import type { Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
-import { type Expression, TemplateError, unlessFailing } from '../template/expression.ts';
+import { type Expression, partsOf, TemplateError, unlessFailing } from '../template/expression.ts';
 import { filteredResults } from '../template/filtered-results.ts';
 import { type Known, withoutDecimals } from '../template/known-values.ts';
-import { fingerprintOf, piecesOf, readPaths, requiredResults } from '../template/lookahead.ts';
+import { fingerprintOf, piecesOf, readPaths, requiredResults, valueSoFar } from '../template/lookahead.ts';
 import { asLoopResult, follow, Missing, type Path, readerOf } from '../template/path-lookup.ts';
 import { awaitedBy, isPending, NeedsResult } from '../template/pending-values.ts';
 import { markedSources, revealed, sourcesIn } from '../template/secret-propagation.ts';
@@ -130,7 +134,7 @@ function waitingValue(deferral: Deferral): Rendered {
   scope.noteJoined?.(piecesOf(template, scope));
   if (sources.length === 0 && !refs.some(({ isPayload }) => isPayload)) {
     const fingerprint = fingerprintOf([text, variables, steps?.declared ?? [], refs.map(referenceText)], scope.budget);
-    const waiting = new DeferredTemplate({ text, fingerprint, required }, later);
+    const waiting = new DeferredTemplate({ text, fingerprint, required }, later, () => shownPieces(deferral));
     DEFERRALS.set(waiting, deferral);
     return deferred(waiting, refs);
   }
@@ -142,6 +146,43 @@ function waitingValue(deferral: Deferral): Rendered {
     if (value !== OMITTED) return value;
     throw failure('TEMPLATE_INVALID', "A step's result can't decide to omit a secret.", 'decide by a variable');
   });
+}
+
+function shownPieces({ template, scope }: Deferral): readonly Piece[] {
+  const quiet = { lookup: scope.lookup, budget: scope.budget };
+  const pieces = (part: string | Expression): readonly Piece[] => {
+    if (typeof part === 'string') return [part];
+    if (part.kind === 'binary' && part.operator === '~') return partsOf(part).flatMap(pieces);
+    const text = unlessFailing(() => scope.budget.template(() => textSoFar(part, quiet)));
+    if (text !== undefined) return piecesIn(text);
+    return [{ from: awaitedBy(readPaths({ parts: [part], whole: true }, () => true, quiet)) }];
+  };
+  return template.parts.flatMap(pieces);
+}
+
+/** The expression as a part of a string. Undefined if it must compute with a result. */
+function textSoFar(expression: Expression, scope: Scope): string | Unknown | undefined {
+  const value = valueSoFar(expression, scope) as Value | undefined;
+  if (value === undefined || isUnknown(value)) return value;
+  if (awaitedBy(value).length > 0) return undefined;
+  const text = evaluateTemplate({ parts: [expression], whole: false }, scope);
+  return typeof text === 'string' ? text : undefined;
+}
+
+/**
+ * The value that an unknown one would have if each result were `word`. Of a template that fails on such a result, only
+ * the text around its expressions is used.
+ */
+export function sampleOf(unknown: Unknown, word: string): Value {
+  const deferral = unknown.template && DEFERRALS.get(unknown.template);
+  try {
+    // A copy, so that the sample leaves no warning.
+    const sample = deferral && evaluateLater({ ...deferral }, () => word);
+    if (sample != null) return withoutDecimals(sample);
+  } catch (error) {
+    if (!(error instanceof DiagnosticError)) throw error;
+  }
+  return textWith(piecesIn(unknown), word);
 }
 
 /** A key's secret can't be stored again, so renaming its step must not count as an edit of the template. */

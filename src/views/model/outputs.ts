@@ -2,10 +2,11 @@ import { shortList } from '../../core/diagnostics.ts';
 import type { OutputChange, Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
+import { rewording } from '../../core/values/readable-unknowns.ts';
 import { hideSensitive, hidingOf } from '../../core/values/terraform-outputs.ts';
 import { type Json, type JsonObject, omit, scalarText } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
-import { type Entry, type EntrySection, entry, list } from './view.ts';
+import { type Detail, type Entry, type EntrySection, entry, list, wantsEverything } from './view.ts';
 
 export const OUTPUTS = 'Outputs';
 
@@ -13,6 +14,13 @@ function rowsOf(outputs: JsonObject, shown = (value: Json) => value) {
   return Object.entries(outputs).map(
     ([name, value]) => [escapeText(name), escapeText(scalarText(shown(value)))] as const,
   );
+}
+
+export function withReadableOutputs(plan: Plan, detail: Detail): Plan {
+  const reword = plan.unknown_outputs && rewording(plan.unknown_outputs, wantsEverything(detail));
+  if (!reword) return plan;
+  const { outputs, output_changes } = plan;
+  return { ...plan, ...(outputs && reword({ outputs })), ...(output_changes && reword({ output_changes })) };
 }
 
 /** Below the steps of a plan or an apply. The published outputs that change have their own sections. */

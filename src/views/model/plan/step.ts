@@ -10,6 +10,7 @@ import {
 import { groupBy } from '../../../core/graph.ts';
 import { firstQuoted } from '../../../core/steps/address.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
+import { rewording } from '../../../core/values/readable-unknowns.ts';
 import { isJsonObject, type JsonObject, jsonEquals, omit } from '../../../core/values/value.ts';
 import { shellQuote } from '../../shell.ts';
 import { escapeHint, escapeText } from '../../text.ts';
@@ -59,8 +60,9 @@ const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
   unchecked: fieldDetail('drift', 'unchecked, the resource could not be read'),
 };
 
-export function stepEntry(step: PlanStep, options: Detail, succession?: Succession): StepEntry {
+export function stepEntry(planned: PlanStep, options: Detail, succession?: Succession): StepEntry {
   const { places } = options;
+  const step = withReadableUnknowns(planned, options);
   const { text: subject, mentioned } = subjectOf(
     step,
     titlesIn(places, () => subjectOf(step).text),
@@ -93,6 +95,13 @@ export function stepEntry(step: PlanStep, options: Detail, succession?: Successi
     act,
     subject,
   };
+}
+
+function withReadableUnknowns(step: PlanStep, options: Detail): PlanStep {
+  const reword = step.withUnknowns && rewording(step.withUnknowns, wantsEverything(options));
+  if (!reword) return step;
+  const { input, desired, diff, leaves, resets } = step;
+  return { ...step, ...reword({ input, desired, diff, leaves, resets }) };
 }
 
 /** The line that `-v` adds. The address of a prune is its URN already. */

@@ -20,7 +20,7 @@ import { count, escapeText, nonZero } from '../../text.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
 import { type AllClear, type Ending, ending, type NextStep } from '../ending.ts';
-import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
+import { countedOutputs, outputChangeSections, outputCounts, outputsSection, withReadableOutputs } from '../outputs.ts';
 import { closingAdvice } from '../plan/closing-advice.ts';
 import { keptLines, keptSections } from '../plan/kept-grants.ts';
 import { preflightSummary } from '../plan/preflight.ts';
@@ -80,8 +80,9 @@ export function planView(plan: Plan, given: PlanOptions): View {
   });
   const named = knownAs(plan.steps, plan, options);
   const title = runTitle(plan.command === 'apply' ? 'plan' : plan.command, plan, options);
+  const publishing = withReadableOutputs(plan, options);
   // Only an apply changes outputs.
-  const outputs = confirmingVerb(plan) === 'apply' || wantsEverything(options) ? [outputsSection(plan)] : [];
+  const outputs = confirmingVerb(plan) === 'apply' || wantsEverything(options) ? [outputsSection(publishing)] : [];
   // A page has the unchanged steps without `-v` too.
   const asked = { verbose: wantsEverything(options) };
   const verdict = verdictOn(plan, options);
@@ -95,7 +96,7 @@ export function planView(plan: Plan, given: PlanOptions): View {
       deferredSection(plan),
       ...keptSections(plan, options.verbose),
       ...(plan.deferred !== undefined && entries.length > 0 ? countedOutputs(outputs, {}) : outputs),
-      ...outputChangeSections(plan),
+      ...outputChangeSections(publishing),
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     labels,
