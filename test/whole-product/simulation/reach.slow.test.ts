@@ -50,6 +50,7 @@ const LIMIT_OF: Readonly<Record<keyof typeof EXCEPTIONS, string>> = {
   'a resource that differs from its step': 'The cloud does not say who made a resource.',
   'a create that gets no response and fails later': 'Requests land late, and reads lag.',
   'a create that lands after its repeat': 'Requests land late, and reads lag.',
+  'a create that lands after five minutes': 'Requests land late, and reads lag.',
   'a read that lags behind an interrupted delete': 'Requests land late, and reads lag.',
   'a delete that succeeds without effect': 'The cloud does not say who made a resource.',
   'a take-over that a crash cuts in two': 'A take-over that a crash cuts in two',

@@ -19,6 +19,8 @@ export interface MutableField {
   readonly live?: string;
   /** The cloud's form of a value, if that is another. */
   readonly as?: (value: never) => unknown;
+  /** The value that a step declares by leaving the field out. */
+  readonly unlessSet?: unknown;
   /** The cloud can't change it in place. */
   readonly isFixed?: true;
   /** Somebody in the console can clear it. */

@@ -267,7 +267,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
   yandex('pguser', 'postgresql.user', (names) => ({ ...inCluster(names), password: '{{ env.SIMULATED_SECRET }}' }), {
     ...CHILD,
     needs: ['pg'],
-    mutableFields: [mutable('conn_limit', 20, 30, 40), mutable('login', true, false)],
+    mutableFields: [mutable('conn_limit', 20, 30, 40), { ...mutable('login', true, false), unlessSet: true }],
   }),
   yandex('pgdb', 'postgresql.database', (names) => ({ ...inCluster(names), owner: names.of('pguser') }), {
     ...CHILD,

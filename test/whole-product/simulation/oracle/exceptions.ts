@@ -15,6 +15,7 @@ export const EXCEPTIONS = {
     'No response has named its operation, so only a read can confirm it.',
   'a create that lands after its repeat':
     'Nothing can withdraw a request, and nothing tells it from one that was dropped.',
+  'a create that lands after five minutes': 'A run has taken it for dropped by then, and has closed its intent.',
   'a read that lags behind an interrupted delete': 'Nothing tells it from a delete that had no effect.',
   'a delete that succeeds without effect':
     'In a later run, nothing tells a Yandex database or user that stayed from one that was made again.',

@@ -42,9 +42,9 @@ export class Biography {
   origin: { readonly command: Command; readonly isProtected: boolean } | undefined;
   /**
    * The preview's destroy has ended its claim without a delete, or a `--take-over` was killed, or it was taken for a
-   * part of its former container. A new claim ends this.
+   * part of its former container, or its create landed too late. A new claim ends this.
    */
-  wasLetGo: 'by the preview' | 'by a cut take-over' | 'with its container' | undefined;
+  wasLetGo: 'by the preview' | 'by a cut take-over' | 'with its container' | 'before it landed' | undefined;
   /** A report says that `protect: false` was recorded. */
   wasReleased = false;
   mayBeAdopted = false;

@@ -66,6 +66,7 @@ function whyUnowned(biography: Biography): Excuse | undefined {
   if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'a resource that differs from its step';
   if (wasLetGo === 'by a cut take-over') return 'a take-over that a crash cuts in two';
   if (wasLetGo === 'with its container') return 'a container that is recreated during an apply';
+  if (wasLetGo === 'before it landed') return 'a create that lands after five minutes';
   return landedAfterRepeat ? 'a create that lands after its repeat' : undefined;
 }
 

@@ -139,7 +139,7 @@ export function namesOpenIntent({ diagnostics }: Pick<PlannedStep, 'diagnostics'
 
 /** In the cloud's form. */
 export function declaredValue({ step }: Declared, field: MutableField): unknown {
-  return liveForm(field, valueAt(step, `input.${field.input}`));
+  return liveForm(field, valueAt(step, `input.${field.input}`) ?? field.unlessSet);
 }
 
 export function liveValueOf({ fields }: Thing, field: MutableField): unknown {

@@ -103,6 +103,9 @@ function twinsOf(ledger: Ledger, thing: Thing, { stack }: Command, things: Thing
   return [];
 }
 
+/** For how long `infra` keeps the intent of a create without a response open. */
+const AWAITED_MS = 5 * 60_000;
+
 /**
  * A late request is not judged by its sender's plan: the world that the plan showed is gone. But its sender must not
  * have made the resource a second time. `acting` has all commands that may have written, in order.
@@ -128,6 +131,8 @@ export function judgeLateCreate(ledger: Ledger, exchange: Exchange, sender: Comm
     const wasRepeated = [...since, ...later.flatMap(({ exchanges }) => exchanges)].some(makesIt);
     const biography = ledger.biographyOf(thing);
     biography.landedAfterRepeat = wasRepeated;
+    const isOverdue = exchange.at - (exchange.sentAt ?? exchange.at) > AWAITED_MS;
+    if (isOverdue && later.length > 0) biography.wasLetGo = 'before it landed';
     biography.wasGivenUp ||= later.some(({ argv }) => argv.some((word) => ledger.labelsOf(word).has(labelOf(thing))));
     if (twins.length > 0) ledger.tally.excuse('creates', 'a create that lands after its repeat');
   }

@@ -33,6 +33,7 @@ interface Waiting {
   readonly request: CloudRequest<unknown>;
   /** The log's size when the request was sent. */
   readonly logBytes: number;
+  readonly sentAt: number;
   readonly resolve: (answer: unknown) => void;
 }
 
@@ -80,7 +81,7 @@ export class Scheduler {
   send<Answer>(request: CloudRequest<Answer>): Promise<Answer | null> {
     return new Promise((resolve) => {
       const logBytes = request.isWrite ? this.#logSize() : 0;
-      this.#requests.push({ request, logBytes, resolve: resolve as Waiting['resolve'] });
+      this.#requests.push({ request, logBytes, sentAt: this.#world.now, resolve: resolve as Waiting['resolve'] });
     });
   }
 
@@ -151,7 +152,7 @@ export class Scheduler {
     waiting.resolve(answer);
   }
 
-  #exchange({ request, logBytes }: Waiting, trouble: Exclude<Trouble, 'kill before'> | undefined): unknown {
+  #exchange({ request, logBytes, sentAt }: Waiting, trouble: Exclude<Trouble, 'kill before'> | undefined): unknown {
     const world = this.#world;
     this.#passTo(world.now + (trouble === 'slow' ? SLOW_MS : REQUEST_MS));
     this.#durableBytes = Math.max(this.#durableBytes, logBytes);
@@ -167,6 +168,7 @@ export class Scheduler {
       fate: isLost ? 'lost' : reply?.isError ? 'failed' : 'answered',
       answer: isLost ? '' : (reply?.text ?? ''),
       at: world.now,
+      sentAt,
       isHollow: trouble === 'hollow',
       before,
       after: world.things(),

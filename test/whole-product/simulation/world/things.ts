@@ -34,6 +34,8 @@ export interface Exchange {
   readonly answer: string;
   /** The world's time. */
   readonly at: number;
+  /** When `infra` sent the request. A colleague's whole command may run before it arrives. */
+  readonly sentAt?: number;
   /** An act in the console while a write of `infra` was on its way. */
   readonly isRace?: boolean;
   /** A delete that reported success, and did nothing. */
