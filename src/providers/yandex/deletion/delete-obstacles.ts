@@ -106,7 +106,8 @@ export async function deletionBlockers(live: Live, target: Target, reads: Reads)
   const blockers = [...contents];
   if (standingOf(live.labels, ownerOf(declaration)) !== 'ours') {
     const detail = `The ${live.kind} ${live.id} lacks the ownership labels of this step.`;
-    const hint = 'Apply its ensure step under enforce first: that adds the labels.';
+    const hint =
+      'Apply its ensure step under enforce first: that adds the labels. If you have removed that step, put it back for one apply, in place of any delete step.';
     blockers.push(diagnostic('NOT_OURS', detail, { hint }));
   }
   const obstacle = live.deletionObstacle;

@@ -73,6 +73,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/set logical_id: ([\w-]+)/, ({ resource, words }) => Object.assign(resource.edits, { logical_id: words[0] })],
   [/Correct resource_id, or remove it|Remove resource_id from the step/, setting('resource_id', undefined)],
   [/Remove its delete step/, removeDeleteStep],
+  [/put it back for one apply/, labelBeforeDelete],
   [/Remove its step from that playbook/, removeElsewhere],
   [/The step '?([^\s']+)'? of (\S+) declares .*(?:or remove the step there|Remove it from \S+ first)/, removeNamedStep],
   [/Remove those (?:resources )?in their own stack first/, removeTheirContents],
@@ -284,6 +285,17 @@ function revise({ playbook, resource, words, nextNumber }: BlockedStep): void {
 
 function removeDeleteStep({ playbook, resource }: BlockedStep): void {
   playbook.deletions = playbook.deletions.filter((one) => one !== resource);
+}
+
+async function labelBeforeDelete(block: BlockedStep): Promise<void> {
+  const { terminal, playbook, resource, calm } = block;
+  if (!playbook.deletions.includes(resource)) return;
+  const ensured = copyInto(playbook, resource);
+  terminal.save(playbook);
+  const plan = await terminal.plan(block);
+  if (plan.document?.digest) await terminal.confirm(plan, calm);
+  takeOut(playbook, ensured);
+  playbook.deletions.push(resource);
 }
 
 function removeSteps(block: BlockedStep, playbook: Playbook, isMeant: (one: Resource) => boolean): void {
