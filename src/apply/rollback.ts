@@ -140,7 +140,7 @@ function incompleteRollback(execution: Execution, stack: string, kept: readonly 
   const detail = `A step failed in stack ${stack}, and the rollback is incomplete${why}. Kept: ${kept.map(({ address }) => address).join(', ')}.`;
   const hint = [...steps.values()].some(({ end }) => end?.outcome === 'uncertain')
     ? advice`${infra('recover', '--rollback')} continues the rollback. To keep the resources instead, run ${infra('recover')} and apply again.`
-    : advice`Apply again to go on, or remove the resources with ${infra('destroy')}.`;
+    : advice`Apply again to go on, or remove the resources with \`${infra('destroy')}\`.`;
   return diagnostic('ROLLBACK_INCOMPLETE', detail, { hint });
 }
 

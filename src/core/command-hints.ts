@@ -173,7 +173,7 @@ export function isUnplaced(part: Advice[number]): part is UnplacedEdits {
   return typeof part !== 'string' && 'edits' in part;
 }
 
-/** A template tag that builds a hint from text and commands: advice`Then run ${infra('recover')}.` */
+/** A template tag that builds a hint from text and commands: advice`Then run: ${infra('recover')}` */
 export function advice(texts: TemplateStringsArray, ...inserted: readonly Hint[]): Advice {
   return texts.flatMap((text, index) => [text, inserted[index] ?? []].flat());
 }

@@ -117,7 +117,7 @@ export function stackWords(claims: readonly Pick<Owned, 'stack'>[]): string {
 export function twoOwnersWarning(other: string, isGrant: boolean): Diagnostic {
   const effect = isGrant ? SHARED_GRANT : "Two stacks that manage one resource will undo each other's changes.";
   const detail = `stack ${JSON.stringify(other)} owns this resource too. ${effect}`;
-  const hint = `To move it to this stack, plan with --take-over ${quoteArgument(other)}, and remove it from that stack's playbook.`;
+  const hint = `To move it to this stack, plan with --take-over ${quoteArgument(other)} and remove it from that stack's playbook.`;
   return diagnostic('OTHER_STACK', detail, { hint });
 }
 

@@ -115,7 +115,7 @@ function previewOfStack(ports: ForgetPorts, state: LogState, request: StackReque
       'BLOCKED',
       open.intent,
       detail,
-      advice`Find out how it ended with ${infra('recover', '--stack', stack)}.`,
+      advice`Find out how it ended with \`${infra('recover', '--stack', stack)}\`.`,
     );
   }
   const claims = claimsToEnd(ports, state, request);
@@ -169,7 +169,7 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   }
   if (owned === null) {
     const hint = state.openIntents.some(({ intent }) => intent.urn === urn)
-      ? advice`Its create was interrupted. Find out how it ended with ${infra('recover')}, then forget it.`
+      ? advice`Its create was interrupted. Find out how it ended with \`${infra('recover')}\`, then forget it.`
       : advice`${infra('log owned')} lists what is owned`;
     throw cannotForget('NOT_OURS', request, sentence`no stack owns ${mention(urn)}.`, hint);
   }
@@ -184,7 +184,7 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
       'BLOCKED',
       owned,
       detail,
-      advice`Apply its playbook again, or find out how it ended with ${infra('recover')}.`,
+      advice`Apply its playbook again, or find out how it ended with \`${infra('recover')}\`.`,
     );
   }
   return { ...owned, stack: stack ?? owned.stack };

@@ -158,7 +158,10 @@ export const MAY_HOLD_SECRETS =
   'Read it before you commit it: a script, variable or other free text may hold a secret.';
 export const THIS_FILE = { placeholder: '<this file>' };
 const BEFORE_MOVING = 'Do so before you move steps to another playbook: adopting that one would accept its drift too.';
-const PLAN_AND_APPLY = advice`  ${infra('plan', THIS_FILE)}, then ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`;
+const PLAN_AND_APPLY = [
+  advice`  ${infra('plan', THIS_FILE)}`,
+  advice`  ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`,
+];
 const WITHOUT_ADOPT = "An apply alone manages their fields, but destroy and --prune then won't delete them.";
 
 /**
@@ -168,8 +171,8 @@ const WITHOUT_ADOPT = "An apply alone manages their fields, but destroy and --pr
 function adoptLines({ resource, unmanaged }: ImportRequest, sections: Sections): readonly Hint[] {
   const named = resource === undefined ? [] : sections.flatMap(({ steps }) => steps);
   const command = infra('adopt', THIS_FILE, ...named.flatMap(({ step }) => ['--target', step]));
-  const adopt = advice`  ${command}, review it, then run it again with --confirm <digest>`;
-  return resource === undefined && unmanaged === undefined ? [adopt] : [adopt, BEFORE_MOVING];
+  const adopt = [advice`  ${command}`, 'Review it, then run it again with --confirm <digest>'];
+  return resource === undefined && unmanaged === undefined ? adopt : [...adopt, BEFORE_MOVING];
 }
 
 /** The header's lines on listing the file in infra.yaml, if the stack's commands read only listed playbooks. */
@@ -198,7 +201,7 @@ function markedLines({ unmarked }: DraftedScope, adopt: readonly Hint[]): readon
     ...adopt,
     `${these} not have ownership labels yet. The plan adds the labels and changes nothing else.`,
     'infra changes or deletes a resource only after its labels are applied:',
-    PLAN_AND_APPLY,
+    ...PLAN_AND_APPLY,
   ];
 }
 

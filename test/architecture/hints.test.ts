@@ -28,6 +28,14 @@ test('a suggested command is written with `infra` of core/command-hints.ts', () 
   expect(found.map(({ path }) => path)).toEqual(EXCEPTIONS);
 });
 
+// People paste the comma too, and it then ends the name of a stack or of a log.
+test('no punctuation touches a suggested command, and no comma the value of an advised flag', () => {
+  const afterCommand = /\$\{(?:infra|harmless|finished|onRealCloud)\((?:[^()]|\([^()]*\))*\)\}[,.;:]/;
+  const afterFlag = /\$\{quoteArgument\([^()]*\)\}[,;:]/;
+  const found = SOURCES.filter(({ code }) => afterCommand.test(code) || afterFlag.test(code));
+  expect(found.map(({ path }) => path)).toEqual([]);
+});
+
 // A user of the installed program has no source to edit.
 test('no message sends a user to a page for maintainers', () => {
   const forMaintainers = /adding-a-kind|docs\/(maintainers|architecture|decisions)|CONTRIBUTING\.md|kind's refinement/;

@@ -170,7 +170,7 @@ it('keeping and rolling back are alternatives, and both say so', async () => {
   const applied = await cloud.converge();
   expectExit(applied, 7);
   const [uncertain] = stepAt(applied.report, 'instance').diagnostics;
-  expect(uncertain?.hint).toMatch(/infra recover [^,]*, which keeps what was made, or infra recover --rollback/);
+  expect(uncertain?.hint).toMatch(/infra recover [^,]*`, which keeps what was made, or `infra recover --rollback/);
   cloud.fake.clearFaults();
   const kept = await cloud.recover();
   expect(kept.document.resolved).toMatchObject([

@@ -62,7 +62,7 @@ const CAUSES: readonly Cause[] = [
     codes: ['orgPolicyConstraintFailed'],
     message: /violates constraint/i,
     means: 'an organisation policy forbids the request',
-    hint: advice`${harmless('gcloud org-policies list --project=PROJECT')}, for the bucket's project`,
+    hint: advice`\`${harmless('gcloud org-policies list --project=PROJECT')}\`, for the bucket's project`,
   },
   {
     codes: ['userProjectMissing', 'AuthenticationRequiredRequesterPays'],

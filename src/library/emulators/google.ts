@@ -42,7 +42,7 @@ function assumedSentence(names: readonly string[]): string {
 export function rehearsalProblems({ action, address }: Declaration): readonly InputProblem[] {
   if (action.generic === undefined || isServed(action.resourceType)) return [];
   const detail = `The emulator does not serve google.${action.resourceType}, so this step can't be rehearsed.`;
-  return [{ path: [], code: 'NOT_EMULATED', detail, hint: `Rehearse the other steps with --exclude ${address}.` }];
+  return [{ path: [], code: 'NOT_EMULATED', detail, hint: `Pass --exclude ${address} to rehearse the other steps.` }];
 }
 
 /** Throws DiagnosticError, with `hint` as its hint, if the state file is unusable. */

@@ -90,7 +90,7 @@ const ofOrphans = z.object({
 /** Throws DiagnosticError. */
 export async function readKnown({ host, command, flags }: Call, file: string): Promise<KnownFindings> {
   const name = `--known ${withoutPassword(file)}`;
-  const hint = advice`write one with ${finished(`infra ${command} --out report.json`)}; the first run takes no --known`;
+  const hint = advice`write one with \`${finished(`infra ${command} --out report.json`)}\`; the first run takes no --known`;
   const refusal = (problem: string) => failure('FILE_UNREADABLE', `${name} ${problem}.`, hint);
   const bytes = await readBytes(resolve(host.cwd, file), name).catch((error: unknown) => {
     throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, hint })));

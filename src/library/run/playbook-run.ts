@@ -143,7 +143,7 @@ export function withResetHints(
   found: readonly Diagnostic[],
 ): readonly Diagnostic[] {
   if (!loaded.options.emulator) return found;
-  const reset = advice`${finished('infra emulator reset')}: the emulator still has the organisation of an earlier run`;
+  const reset = advice`\`${finished('infra emulator reset')}\`: the emulator still has the organisation of an earlier run`;
   return found.map((item) => (item.cause === 'organization_name' ? { ...item, hint: reset } : item));
 }
 

@@ -92,7 +92,7 @@ function offerAfter(own: Hint, run: StepRun, lead = 'Or'): Hint {
   const way = edit === null ? flag : advice`add ${stepEdit(edit)} to ${placeOfKeys(item)}${FOR_ONE_APPLY}, or ${flag}`;
   return isPlain
     ? advice`To replace it${withoutData(run)}, ${way}.`
-    : advice`${lead} ${way}, to delete the resource and create it again${withoutData(run)}.`;
+    : advice`${lead} ${way} to delete the resource and create it again${withoutData(run)}.`;
 }
 
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Ways> {

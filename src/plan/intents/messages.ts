@@ -105,7 +105,9 @@ export function whyOnlyFound(run: StepRun, includeFound: boolean): readonly Diag
   if (open.intent.operation !== 'create' || !facts.some(({ origin }) => origin === 'found')) return [];
   if (open.isRunning) return [diagnostic('NOT_OURS', sentence`${runningRequest(open)}.`, { hint: WAIT_FOR_RUN })];
   const detail = sentence`${earlierRequest(open)}, and nothing shows that it made the live resource.`;
-  return [forSender(run, diagnostic('NOT_OURS', detail, { hint: advice`Run ${infra('recover')}, then plan again.` }))];
+  return [
+    forSender(run, diagnostic('NOT_OURS', detail, { hint: advice`Run \`${infra('recover')}\`, then plan again.` })),
+  ];
 }
 
 const MADE_BY_OTHERS = 'The live resource was created at another time, so it does not count as made by this stack';

@@ -139,7 +139,7 @@ async function confinedPath(wanted: WantedFile, folder: string | null, allowed: 
       throw unsafe(wanted, 'is reached through a symlink.', 'Name the file itself, or copy it beside the playbook.');
     return path;
   }
-  const hint = `If it is yours, pass --allow-path ${JSON.stringify(dirname(written))}.`;
+  const hint = `If it is yours, pass --allow-path ${JSON.stringify(dirname(written))} to let infra read it.`;
   throw unsafe(wanted, 'is outside the folder of the playbook.', hint);
 }
 

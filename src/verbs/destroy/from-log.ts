@@ -93,7 +93,7 @@ function unsettled(open: OpenIntent, isNamedRunning = false) {
     );
   }
   const detail = sentence`${earlierRequest(open, open.intent.urn)}, and no read tells yet what became of it. Nothing was sent.`;
-  return blockedFailure('open_request', detail, advice`Run ${infra('recover')}, then destroy again.`);
+  return blockedFailure('open_request', detail, advice`Run \`${infra('recover')}\`, then destroy again.`);
 }
 
 /**

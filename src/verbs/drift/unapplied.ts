@@ -62,7 +62,7 @@ export function unappliedIn(comparison: Comparison, { stack, plan, diagnostics }
 export function unloadedStack(stack: string, diagnostics: readonly Diagnostic[]): Unapplied {
   const cause = diagnostics.filter(isError).slice(0, 1).map(causeText);
   const lead = `The stack ${stack} does not load, so none of its resources was checked.`;
-  const why = [lead, ...cause, `For details, run infra validate --stack ${stack}.`].join(' ');
+  const why = [lead, ...cause, `Run infra validate --stack ${stack} for details.`].join(' ');
   return { stacks: [stack], changes: [], ignored: [], unplanned: [{ stack, address: null, why, isUnloaded: true }] };
 }
 

@@ -2,7 +2,8 @@
 # Read it before you commit it: a script, variable or other free text may hold a secret.
 #
 # Its plan changes nothing. To record that the stack owns these resources, run:
-#   infra adopt <this file>, review it, then run it again with --confirm <digest>
+#   infra adopt <this file>
+# Review it, then run it again with --confirm <digest>
 # An apply alone manages their fields, but destroy and --prune then won't delete them.
 #
 # Left out: projects pending deletion (1)

@@ -767,7 +767,7 @@ it.each([
 });
 
 it.each([
-  [false, 'Or plan with --replace it'],
+  [false, 'Or plan with --replace it to delete'],
   [true, 'write protect: false in the step it, and apply that first'],
 ])('advises on an update that Google refuses, under protect: %s', async (protect, words) => {
   const person = await openPerson();

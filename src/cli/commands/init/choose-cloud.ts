@@ -65,5 +65,5 @@ export function refuseFolderAsProject(project: string, { provider }: Flags): voi
   if (provider === 'google' || !FOLDER_ID.test(project)) return;
   const detail = `${project} looks like the id of a Yandex Cloud folder, not of a Google Cloud project.`;
   const command = finished(`infra init --provider yandex --folder-id ${project}`);
-  throw failure('USAGE', detail, advice`${command}, or add --provider google if it is a project`);
+  throw failure('USAGE', detail, advice`\`${command}\`, or add --provider google if it is a project`);
 }

@@ -130,7 +130,7 @@ async function openUnder(call: Call, paths: readonly string[], config: string | 
 /** The first playbook. Throws DiagnosticError (USAGE) unless all have its event log. */
 function sharedWorkspace([first, ...others]: readonly LoadedPlaybook[]): LoadedPlaybook {
   if (first === undefined) {
-    const hint = advice`${infra('orphans', { placeholder: '<playbook...>' })}, or playbooks: [...] in infra.yaml`;
+    const hint = advice`\`${infra('orphans', { placeholder: '<playbook...>' })}\`, or playbooks: [...] in infra.yaml`;
     throw failure('USAGE', 'No playbook is given, and playbooks: of infra.yaml matches no file.', hint);
   }
   const other = others.find(({ eventlog }) => !jsonEquals(eventlog, first.eventlog));
@@ -147,5 +147,5 @@ function onlyStackOf(playbooks: readonly LoadedPlaybook[]): string {
   const stacks = [...new Set(configured.length > 0 ? configured : steps.flatMap(({ stack }) => stack ?? []))].sort();
   if (stacks.length <= 1) return stacks[0] ?? UNSCOPED;
   const detail = `The playbooks name several stacks (${stacks.join(', ')}), but orphans checks one at a time.`;
-  throw failure('USAGE', detail, `--stack ${stacks[0]}, then again for each other stack`);
+  throw failure('USAGE', detail, `run it with --stack ${stacks[0]} and then again for each other stack`);
 }

@@ -93,8 +93,8 @@ class StillRunning extends Error {
 }
 
 const NEXT_STEP = {
-  create: advice`Then run ${infra('recover')}, which keeps what was made, or ${infra('recover', '--rollback')}, which deletes what this run made.`,
-  change: advice`Then run ${infra('recover')}.`,
+  create: advice`Then run \`${infra('recover')}\`, which keeps what was made, or \`${infra('recover', '--rollback')}\`, which deletes what this run made.`,
+  change: advice`Then run \`${infra('recover')}\`.`,
   // `recover` would close the intent, and the rest of the swap would then count as new public access.
   swap: 'Then apply again, which finishes the change.',
   abandon: (urn: Word) =>

@@ -46,7 +46,7 @@ const UNMANAGED = [
   'After the hand-over below, nobody manages these resources. Terraform forgets them with their module, and they stay as they are.',
   'Keep a copy of the state first: it may be the only place that has their keys and passwords.',
 ];
-const LET_GO = advice`After ${infra('adopt', THIS_FILE)}, replace each of these modules and resources in Terraform with its block below, and run terraform apply.`;
+const LET_GO = advice`After \`${infra('adopt', THIS_FILE)}\`, replace each of these modules and resources in Terraform with its block below, and run terraform apply.`;
 
 /** The playbook's last comment. */
 export function handOverLines({ removed, unmanaged }: HandOver, completeCommands: (line: Hint) => string): string[] {

@@ -83,7 +83,7 @@ function remedy({ resource, declaration }: Deleted, usual: Hint): Hint {
   const takesOwnOptions = declaration.address !== declaration.urn && declaration.replacedBy === undefined;
   const edit = `options: { ${option}: true }`;
   const way = takesOwnOptions ? `write ${edit} in this step` : `apply ${edit} to a step that declares it`;
-  return joinHints([usual, `Or ${way}, to delete it regardless.`], ' ');
+  return joinHints([usual, `Or ${way} to delete it regardless.`], ' ');
 }
 
 async function occupantsOf(deleted: Deleted, live: Live, reads: Reads): Promise<readonly Found[]> {
