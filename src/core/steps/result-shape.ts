@@ -1,4 +1,4 @@
-import type { ValueObject } from '../values/value.ts';
+import { isUnknown, type Unknown, type ValueObject } from '../values/value.ts';
 import type { CommonKeys } from './common-keys.ts';
 
 /** The shape of a step's result: a scalar (`value`), anything (`any`), an object with known keys, or a list. */
@@ -37,6 +37,8 @@ function memberOf(shape: Exclude<ResultShape, string>, key: string): ResultShape
 /** The parts of a step's result that are taken from its input or computed, and not copied from the cloud's response. */
 export interface ResultSources {
   readonly declaredResults?: readonly DeclaredResult[] | undefined;
+  /** How the input is likely to give the result at `path`. Where it gives undefined, a declared result counts. */
+  readonly likelyResult?: ((path: string) => LikelyResult | undefined) | undefined;
   /**
    * Results that are the last segment of another result: the value at `path` is the end of the name at `tailOf`. For
    * example, `resource.projectNumber` is the `123` of `resource.name`, `projects/123`.
@@ -61,11 +63,23 @@ export interface MemberResult {
   readonly declared?: DeclaredResult;
 }
 
-/** A part of a step's result that its input already gives, so other steps can use it before anything runs. */
-export interface DeclaredResult {
-  readonly path: string;
+/** A part of a step's result that its input suggests. It only orders steps; see core/values/declared-results.ts. */
+export interface LikelyResult {
   /** The input keys that `read` needs. */
   readonly inputs: readonly string[];
+  read(input: ValueObject, commonKeys: () => CommonKeys | undefined): string | Unknown | undefined;
+}
+
+/** The likely result that repeats the first of these inputs that is set, also if that is another step's result. */
+export function likeInput(...inputs: readonly string[]): LikelyResult {
+  const read = (input: ValueObject) =>
+    inputs.map((key) => input[key]).find((value) => typeof value === 'string' || isUnknown(value));
+  return { inputs, read };
+}
+
+/** A part of a step's result that its input already gives, so other steps can use it before anything runs. */
+export interface DeclaredResult extends LikelyResult {
+  readonly path: string;
   /** Only a place that can't wait for the result takes this value; see core/values/declared-results.ts. */
   readonly onlyIfNeeded?: boolean;
   read(input: ValueObject, commonKeys: () => CommonKeys | undefined): string | undefined;

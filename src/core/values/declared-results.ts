@@ -1,10 +1,32 @@
-// A step's input gives some of its results, above all its name. A reference to such a result stays a reference
-// wherever it may wait, because the digests of stored plans have it so. A place that can't wait takes the declared value.
+// The results that follow from a step's own input, above all its name. There are two grades:
+// - A *declared* result is certain. A reference to it stays a reference wherever it may wait, because the digests of
+//   stored plans have it so. A place that can't wait takes the declared value, and a plan's text shows it.
+// - A *likely* result may be spelled otherwise by the cloud, or belong to a read that has yet to succeed. It only orders
+//   steps, and tells a short name from a full one. Never show, send or record it.
+// An action lists them in its `ResultSources`, and the loader notes them on each reference.
 
 import { DiagnosticError } from '../diagnostics.ts';
-import { isKnown, type Reference, resolveValue, type Value } from './value.ts';
+import {
+  type DeferredTemplate,
+  isKnown,
+  isMap,
+  isUnknown,
+  joined,
+  mapMembers,
+  OMITTED,
+  type Reference,
+  type ReferenceLookup,
+  resolveValue,
+  type Unknown,
+  unknownOf,
+  type Value,
+} from './value.ts';
+
+/** The likely result of one step at a path. It is unknown in part if the step's input waits for a result itself. */
+type LikelyResults = (path: string) => string | Unknown | undefined;
 
 const DECLARED = new WeakMap<Reference, () => string | undefined>();
+const LIKELY = new WeakMap<Reference, LikelyResults>();
 
 /** Notes how the referred step's input gives the value. `read` gives undefined if the input waits itself. */
 export function declaring(reference: Reference, read: () => string | undefined): Reference {
@@ -12,17 +34,70 @@ export function declaring(reference: Reference, read: () => string | undefined):
   return reference;
 }
 
+/** Notes the likely results of the referred step. */
+export function expecting(reference: Reference, results: LikelyResults | undefined): Reference {
+  if (results !== undefined) LIKELY.set(reference, results);
+  return reference;
+}
+
+/** A reference to another result of the same step, which keeps that step's likely results. */
+export function atOtherPath(reference: Reference, path: string): Reference {
+  return expecting({ ...reference, path }, LIKELY.get(reference));
+}
+
 /** Fills in the declared results, and the templates that need no others. */
 export function withDeclared(value: Value): Value {
   if (isKnown(value)) return value;
   const lookup = (reference: Reference) => DECLARED.get(reference)?.();
-  return resolveValue(value, lookup, (template) => {
-    try {
-      return template.evaluate(lookup);
-    } catch (error) {
-      // The step that has the template reports its error.
-      if (error instanceof DiagnosticError) return undefined;
-      throw error;
-    }
-  });
+  return resolveValue(value, lookup, (template) => evaluated(template, lookup));
+}
+
+/** Fills in the likely results, and the templates that need no others. Returns `value` itself if it gains nothing. */
+export function withLikely(value: Value): Value {
+  if (isKnown(value)) return value;
+  if (isUnknown(value)) return likelyValueOf(value);
+  if (!isMap(value)) {
+    const items = value.map(withLikely);
+    return items.every((item, at) => item === value[at]) ? value : items;
+  }
+  const members = mapMembers(value, withLikely);
+  return Object.keys(members).every((key) => members[key] === value[key]) ? value : members;
+}
+
+function likelyValueOf(value: Unknown): Value {
+  const { parts, template } = value;
+  if (template !== null) {
+    const found = evaluated(template, (reference) => {
+      const result = likelyResultOf(reference);
+      return typeof result === 'string' ? result : undefined;
+    });
+    return found === undefined || found === OMITTED ? value : found;
+  }
+  const results = (parts ?? []).map((part) => (typeof part === 'string' ? undefined : likelyResultOf(part)));
+  if (results.every((result) => result === undefined)) return value;
+  return joined((parts ?? []).map((part, at) => results[at] ?? (typeof part === 'string' ? part : unknownOf([part]))));
+}
+
+/** A chain of thousands of steps, each of which repeats the next one's input, would overflow the stack. */
+const LONGEST_CHAIN = 50;
+let chainLength = 0;
+
+function likelyResultOf(reference: Reference): string | Unknown | undefined {
+  if (chainLength === LONGEST_CHAIN) return undefined;
+  chainLength += 1;
+  try {
+    return LIKELY.get(reference)?.(reference.path);
+  } finally {
+    chainLength -= 1;
+  }
+}
+
+function evaluated(template: DeferredTemplate, lookup: ReferenceLookup) {
+  try {
+    return template.evaluate(lookup);
+  } catch (error) {
+    // The step that has the template reports its error.
+    if (error instanceof DiagnosticError) return undefined;
+    throw error;
+  }
 }

@@ -8,8 +8,8 @@ import { MEMBER_RESULT } from '../../core/steps/result-shape.ts';
 import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
 import { FOREIGN_LOOP_KEYS } from '../../core/terraform-habit-hints.ts';
 import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
-import { declaring, withDeclared } from '../../core/values/declared-results.ts';
-import type { Unknown, Value, ValueObject } from '../../core/values/value.ts';
+import { declaring, expecting, withDeclared, withLikely } from '../../core/values/declared-results.ts';
+import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import type { Outputs } from '../modules/outputs.ts';
 import type { Safeguards } from '../modules/use-step.ts';
 import { pendingResult, type ResolvedReference } from '../render/deferred-templates.ts';
@@ -212,7 +212,9 @@ export class WorkflowEntry {
     if (reference.path === action.secrets?.issued)
       return { reference: { ...reference, isPayload: true, isIssued: true } };
     const tailOf = action.derivedResults?.find((result) => result.path === reference.path)?.tailOf;
-    if (tailOf !== undefined) return { reference: { ...reference, tailOf } };
+    const likely = (at: string) => this.#likelyResult(iteration, tool, at);
+    if (tailOf !== undefined) return { reference: expecting({ ...reference, tailOf }, likely) };
+    expecting(reference, likely);
     const given = member?.declared ?? action.declaredResults?.find((result) => result.path === reference.path);
     if (given === undefined) return { reference, prefix };
     const commonKeys = () => commonKeysOf(this.context.keys(iteration), tool);
@@ -226,6 +228,19 @@ export class WorkflowEntry {
     declaring(reference, readWhole);
     const declared = given.onlyIfNeeded ? undefined : read((inputs) => inputs);
     return { reference, prefix, declared: declared && (prefix ?? '') + declared };
+  }
+
+  #likelyResult(iteration: Iteration, tool: ChosenTool, path: string): string | Unknown | undefined {
+    const { likelyResult, declaredResults } = tool.action;
+    const find = () => {
+      const given = likelyResult?.(path) ?? declaredResults?.find((result) => result.path === path);
+      const inputs = given && this.#inputs(iteration, tool, given.inputs);
+      const commonKeys = () => commonKeysOf(this.context.keys(iteration), tool);
+      // The key `project` may be a result too.
+      const found = inputs && withLikely(given.read(withLikely(inputs) as ValueObject, commonKeys) ?? null);
+      return typeof found === 'string' || isUnknown(found ?? null) ? (found as string | Unknown) : null;
+    };
+    return this.#once(`likely ${path} ${brackets(iteration.keys)}`, find) ?? undefined;
   }
 
   /** The results of the instances whose keys begin with `path`, by their further keys. Null if it has all the keys. */

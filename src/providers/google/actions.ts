@@ -143,6 +143,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       fileField: action.fileField,
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
+      likelyResult: action.likelyResult,
       derivedResults: action.derivedResults,
       hasFullName: action.hasFullName,
       member: action.member,

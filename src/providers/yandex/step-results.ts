@@ -1,6 +1,6 @@
 // A step's result, as later steps read it.
 
-import type { ResultShape } from '../../core/steps/result-shape.ts';
+import { type LikelyResult, likeInput, type ResultShape } from '../../core/steps/result-shape.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { mapMembers } from '../../core/values/value.ts';
 import type { KindDefinition } from './kind-types.ts';
@@ -33,4 +33,15 @@ const SUMMARY = {
 export function resultShape(definition: KindDefinition | null): ResultShape {
   const own = Object.fromEntries((definition?.results.outputs ?? []).map((key) => [key, 'any'] as const));
   return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };
+}
+
+/** A `get` returns the id that it was given, and an `ensure` repeats its inputs. A bucket's id is its name. */
+export function likelyResultOf({ naming }: KindDefinition, verb: string) {
+  return (path: string): LikelyResult | undefined => {
+    const key = /^resource\.(\w+)$/.exec(path)?.[1];
+    const isId = key === 'id' || (key === 'name' && naming.asId !== undefined);
+    if (verb === 'get') return isId ? likeInput('id') : undefined;
+    if (verb !== 'ensure' || key === undefined) return undefined;
+    return likeInput(isId && naming.asId !== undefined ? 'name' : key);
+  };
 }

@@ -1,8 +1,8 @@
 // Completes an input with the keys `project`, `region` and `zone`.
 
 import { type CommonKeys, EXAMPLE_PLACES, type PlaceKey } from '../../../core/steps/common-keys.ts';
-import { withDeclared } from '../../../core/values/declared-results.ts';
-import { isUnknown, type Unknown, type Value } from '../../../core/values/value.ts';
+import { atOtherPath, withDeclared } from '../../../core/values/declared-results.ts';
+import { isUnknown, type Unknown, unknownOf, type Value } from '../../../core/values/value.ts';
 import { type InputPath, type LinkProblem, missingKey } from '../../kit/inputs.ts';
 
 /** A parent or reference that the step gives by its short name, with the full name that it stands for. */
@@ -35,6 +35,10 @@ export class InputCompletion {
     if (value === undefined || (inputKey === null && isUnknown(value))) return undefined;
     this.used.set(key, inputKey);
     return value;
+  }
+
+  has(key: PlaceKey): boolean {
+    return !this.#isTargetWritten && this.#keys[key] !== undefined;
   }
 
   isDefaulted(inputKey: string): boolean {
@@ -74,4 +78,11 @@ export function shortIdOf(value: Value | undefined): string | null {
 export function stepNamedBy(value: Value | undefined): string | undefined {
   const [only, ...others] = (isUnknown(value) && value.parts?.filter((part) => part !== '')) || [];
   return typeof only === 'object' && others.length === 0 && only.path === 'resource.name' ? only.address : undefined;
+}
+
+/** The name with a step's `selfLink` in place of the `name` or `id` that it starts with. Null if it starts otherwise. */
+export function withLinkFirst({ parts }: Unknown): Unknown | null {
+  const [first, ...rest] = parts?.filter((part) => part !== '') ?? [];
+  if (typeof first !== 'object' || !/^resource\.(?:name|id)$/.test(first.path)) return null;
+  return unknownOf([atOtherPath(first, 'resource.selfLink'), ...rest]);
 }

@@ -1,4 +1,5 @@
 import type { Observation } from '../../../core/steps/action-spec.ts';
+import { atOtherPath } from '../../../core/values/declared-results.ts';
 import { unknownTest } from '../../../core/values/placeholders.ts';
 import {
   display,
@@ -60,11 +61,11 @@ export function linkResource(desired: ValueObject, stepAt: (address: string) => 
   if (ref === undefined || step?.resource == null) return desired;
   const { order, service, nesting } = step.resource;
   if (String(display(resource ?? null)).startsWith('gs://') && order.scheme !== 'gs://') return desired;
-  if (nesting !== undefined) return { ...desired, resource: unknownOf([{ ...ref, path: 'resource.name' }]) };
+  if (nesting !== undefined) return { ...desired, resource: unknownOf([atOtherPath(ref, 'resource.name')]) };
   if (order.stage === 'creation') return { ...desired, resource: `projects/${order.project?.(step.desired)}` };
   const host = `//${service}.googleapis.com/`;
   const name = order.name?.(step.desired) ?? '';
   if (name === '' || name.endsWith('/') || unknownTest(step.desired)(name))
-    return { ...desired, resource: unknownOf([host, { ...ref, path: 'resource.name' }]) };
+    return { ...desired, resource: unknownOf([host, atOtherPath(ref, 'resource.name')]) };
   return { ...desired, resource: policyResource(host + name) };
 }

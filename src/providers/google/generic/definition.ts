@@ -43,6 +43,7 @@ import { MODIFIER, Resource } from './model/resource.ts';
 import type { RuleBook } from './model/rule-book.ts';
 import { findResource, resourceOf } from './model/step-resource.ts';
 import { assessCreate, assessDelete, assessUpdate } from './read/assess-write.ts';
+import { awaitedUploads } from './read/copied-sources.ts';
 import { find, observe } from './read/observe.ts';
 import { hasDelete } from './write/in-place-changes.ts';
 import { lockOf } from './write/locks.ts';
@@ -168,6 +169,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
         ...referringValues(rules.references, desired).flatMap(
           (one) => meaningOfId(one, of(desired).collectionName) ?? [],
         ),
+        ...awaitedUploads(of(desired)),
         ...(rules.order?.uses?.(desired) ?? []),
       ]),
     },

@@ -4,7 +4,7 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import type { FieldRule } from '../../../core/steps/action-spec.ts';
 import type { WrittenInput } from '../../../core/steps/common-keys.ts';
-import type { DeclaredResult, MemberResult, ResultShape } from '../../../core/steps/result-shape.ts';
+import type { MemberResult, ResultShape } from '../../../core/steps/result-shape.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { type JsonObject, objectOf, once } from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
@@ -15,11 +15,12 @@ import { CONVENTIONS } from '../tables/conventions.ts';
 import { completeInput } from './input/complete.ts';
 import { parseStep, writtenAs } from './input/parse.ts';
 import type { Verb } from './input/short-name.ts';
-import { type ApiKind, type Collection, hasIdAsName, mayOmitName } from './model/collections.ts';
+import { declaredResults, hasFullName, likelyResult } from './input-results.ts';
+import { type ApiKind, type Collection, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
 import { namingOf } from './model/name-templates.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
-import { REVISION, Resource } from './model/resource.ts';
+import { REVISION, type Resource } from './model/resource.ts';
 import { resourceOf } from './model/step-resource.ts';
 import { listResources, lookUp } from './read/observe.ts';
 import { fieldsAlong, withoutLiveSecrets, withoutNewerTexts } from './secrets/live-secrets.ts';
@@ -51,6 +52,7 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     },
     input: inputsOf(api, verb),
     declaredResults: verb === 'ensure' ? declaredResults(api) : [],
+    likelyResult: verb === 'ensure' || verb === 'describe' ? once((path) => likelyResult(api, path)) : undefined,
     member: verb === 'ensure' || verb === 'describe' ? memberOf(api, verb) : undefined,
     hasFullName: () => api.collections().every(hasFullName),
     generic: marksOf(api),
@@ -129,37 +131,9 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
   };
 }
 
-function declaredResults(api: ApiKind): DeclaredResult[] {
-  const inputs = ['name', ...namingOf(api).inputs];
-  const result = (field: string, derive: (name: string) => string | undefined): DeclaredResult => ({
-    path: `resource.${field}`,
-    inputs,
-    read: (input, commonKeys) => {
-      const { name } = parseStep(api, 'describe', { input, commonKeys: commonKeys() }).desired;
-      return typeof name === 'string' ? derive(name) : undefined;
-    },
-  });
-  const ofRules = Object.entries(api.rules.naming.fromName ?? {}).map(([field, derive]) => result(field, derive));
-  return [...ofRules, { ...result('name', (name) => returnedName(api, name)), onlyIfNeeded: true }];
-}
-
 /** A read must show that the resource exists, so its input gives no result. */
 function memberOf({ rules: { member } }: ApiKind, verb: Verb): MemberResult | undefined {
   return member && verb !== 'ensure' ? { prefix: member.prefix, path: member.path } : member;
-}
-
-/** The `name` that Google returns. Undefined if that can't be told: many APIs put the project's number into it. */
-function returnedName(api: ApiKind, name: string): string | undefined {
-  const resource = Resource.find(api, { name });
-  if (resource === null) return undefined;
-  if (hasIdAsName(resource.collection)) return resource.idsOf(name).at(-1);
-  const isKept = CONVENTIONS.some(({ service, keepsNames }) => keepsNames && service === api.service);
-  return isKept && !/^\d+$/.test(resource.project) ? name : undefined;
-}
-
-/** The older APIs, whose resources say their `kind`, have short names. */
-function hasFullName(collection: Collection): boolean {
-  return collection.create !== undefined && !hasIdAsName(collection) && !new Field(collection).keys.includes('kind');
 }
 
 /** A type may contain itself, so each level is made when it is read. */

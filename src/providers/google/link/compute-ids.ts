@@ -5,12 +5,12 @@ import {
   type Reference,
   textAt,
   type Unknown,
-  unknownOf,
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
+import { withLinkFirst } from '../definition/place-keys.ts';
 import { Field } from '../generic/model/field.ts';
 import type { Draft } from './folder-references.ts';
 
@@ -56,12 +56,11 @@ export function idsAsLinks({ step, spec }: Pick<Draft, 'step' | 'spec'>, draftAt
  */
 export function withLinkAsHolder({ desired, spec }: Pick<Draft, 'desired' | 'spec'>, draftAt: Drafts): ValueObject {
   const { name } = desired;
-  const [first, ...rest] =
-    (spec.generic !== undefined && isUnknown(name) && name.parts?.filter((part) => part !== '')) || [];
-  if (typeof first !== 'object' || !/^resource\.(?:name|id)$/.test(first.path)) return desired;
-  const holder = draftAt(first.address)?.spec;
+  const linked = spec.generic !== undefined && isUnknown(name) ? withLinkFirst(name) : null;
+  if (linked === null) return desired;
+  const holder = draftAt(linked.refs[0]?.address ?? '')?.spec;
   if (holder?.service !== spec.service || RULE_BOOK.ofService(spec.service).hasNumericIds !== true) return desired;
-  return { ...desired, name: unknownOf([{ ...first, path: 'resource.selfLink' }, ...rest]) };
+  return { ...desired, name: linked };
 }
 
 function idReference({ parts, refs, template }: Unknown, isCompute: (address: string) => boolean) {

@@ -1,16 +1,22 @@
 // An input that holds another step's result is checked, and given the form of a literal, once that result is known.
 import type { Declaration, InputProblem } from '../../../core/steps/action-spec.ts';
-import { isKnown, mapAt, omit, type ValueObject } from '../../../core/values/value.ts';
-import { readInput } from '../../kit/inputs.ts';
+import { EXAMPLE_PLACES } from '../../../core/steps/common-keys.ts';
+import { isKnown, isUnknown, mapAt, omit, type ValueObject } from '../../../core/values/value.ts';
+import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { strayPaths } from '../definition/folder-paths.ts';
 import { displayPath } from '../definition/inputs.ts';
+import { shortIdOf } from '../definition/place-keys.ts';
 
 export function validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
   const { action, resource } = actionNamed(declaration.action.name) ?? {};
   const stray = declaration.action.kind === 'delete' ? [] : strayPaths(desired, resource?.placeKey);
   if (stray.length > 0) return stray;
-  if (action?.reparse !== undefined) return action.reparse(desired).problems.filter(({ isDoubt }) => !isDoubt);
+  if (action?.reparse !== undefined)
+    return action
+      .reparse(desired)
+      .problems.filter(({ isDoubt }) => !isDoubt)
+      .map((problem) => withLateNameHint(problem, declaration, desired));
   const certain = readLate(declaration, desired).problems.filter(({ isFormat }) => !isFormat);
   if (certain.length > 0) return certain;
   const given = complete(declaration, desired);
@@ -24,6 +30,14 @@ export function validateResolved(declaration: Declaration, desired: ValueObject)
       return wrong === null ? [] : [{ path, code: 'INVALID_VALUE', ...wrong }];
     }),
   );
+}
+
+/** A name that was taken for a full one has turned out short. It is too late for the keys in `defaults`. */
+function withLateNameHint(problem: LinkProblem, declaration: Declaration, desired: ValueObject): InputProblem {
+  const isShort = isUnknown(declaration.desired['name']) && shortIdOf(desired['name']) !== null;
+  if (!isShort || !problem.missing?.includes('project')) return problem;
+  const hint = `write project: ${EXAMPLE_PLACES.project} in the input, because a name that starts with this result takes none from defaults`;
+  return { ...problem, hint };
 }
 
 export function complete(declaration: Declaration, desired: ValueObject): ValueObject {

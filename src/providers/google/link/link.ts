@@ -18,6 +18,7 @@ import { isLogicalId, withLogicalId } from '../generic/keys/logical-id.ts';
 import { readWithoutMember, withAuthority } from './authoritative-input.ts';
 import { idsAsLinks, withLinkAsHolder } from './compute-ids.ts';
 import { type Draft, FolderResolver } from './folder-references.ts';
+import { likelyDraft, withLikelyOrder } from './likely-order.ts';
 import { typoWarnings } from './likely-typos.ts';
 import { lateMemberProblems } from './members-from-results.ts';
 import { bearingOfDraft, Order } from './order.ts';
@@ -46,7 +47,8 @@ export function link(
   for (const warning of typoWarnings(drafts)) diagnostics.push(warning);
   const order = new Order(drafts, places);
   const identities = identitiesOf(drafts, places);
-  const declarations = drafts.map((draft) => withAuthority(declare(draft, identities.get(draft), places, order)));
+  const declared = drafts.map((draft) => withAuthority(declare(draft, identities.get(draft), places, order)));
+  const declarations = withLikelyOrder(declared, drafts);
   return { declarations: new Map(withSecretModels(declarations).map((one) => [one.address, one])), diagnostics };
 }
 
@@ -54,7 +56,10 @@ export function bearingOf(step: Step): Bearing | null {
   const parsed = parseStep(step, 'warning')?.draft;
   // Those kinds take their names from the steps that they refer to.
   if (parsed == null || (parsed.resource?.linkSteps !== undefined && !isKnown(parsed.desired))) return null;
-  return bearingOfDraft(draftOf(parsed, () => undefined));
+  const draft = draftOf(parsed, () => undefined);
+  const [written, likely] = [bearingOfDraft(draft), bearingOfDraft(likelyDraft(draft))];
+  const both = (key: keyof Bearing) => written[key] && likely[key] && [...new Set([...written[key], ...likely[key]])];
+  return { knownAs: both('knownAs'), looksFor: both('looksFor') };
 }
 
 /** A read must hide what other steps declare as secret in resources of its kind. */

@@ -4,7 +4,8 @@ import type { Declaration, InputProblem } from '../../../core/steps/action-spec.
 import { stackPrefix } from '../../../core/steps/address.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
-import { isMap, listAt, textAt } from '../../../core/values/value.ts';
+import { withLikely } from '../../../core/values/declared-results.ts';
+import { isMap, listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputPath, problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ALL_KINDS } from '../actions.ts';
@@ -173,6 +174,25 @@ export function inferredOrder(drafts: readonly ResourceDraft[]): ReadonlyMap<Dra
         append(order, other, first.step.address);
   }
   return order;
+}
+
+/** The further steps that each ensure step would need if its references were written out. */
+export function likelyOrder(
+  drafts: readonly ResourceDraft[],
+  inferred: ReadonlyMap<Draft, readonly string[]>,
+): ReadonlyMap<Draft, readonly string[]> {
+  const likely = drafts.map((draft) => {
+    const values = withLikely(draft.values) as ValueObject;
+    return values === draft.values ? draft : { ...draft, values };
+  });
+  if (likely.every((draft, at) => draft === drafts[at])) return new Map();
+  const order = inferredOrder(likely);
+  return new Map(
+    drafts.map((draft, at) => {
+      const known = [...draft.step.dependsOn, ...(inferred.get(draft) ?? [])];
+      return [draft, (order.get(likely[at] ?? draft) ?? []).filter((address) => !known.includes(address))];
+    }),
+  );
 }
 
 /** A read runs after the earlier steps that write its kind. */

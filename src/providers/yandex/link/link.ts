@@ -35,6 +35,7 @@ import {
   bindDependencies,
   deleteOrder,
   inferredOrder,
+  likelyOrder,
   possibleSources,
   readOrder,
   readSources,
@@ -60,6 +61,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
   const byStack = groupBy(resources, ({ step }) => step.selectedStack);
   const declaredIds = new Map([...byStack].map(([stack, own]) => [stack, own.map(({ owner }) => owner.logicalId)]));
   const inferred = inferredOrder(resources);
+  const likely = likelyOrder(resources, inferred);
   const circles = circularPermissions(resources, inferred);
   diagnostics.push(...circles);
   const declaredKinds = [
@@ -77,8 +79,10 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
       ? declareResource(draft, declaredIds.get(step.selectedStack) ?? [], declaredKinds)
       : { urn: null, desired: draft.values, options: { folder_id: draft.folderId }, needs: [] };
     // The engine would report each circle again.
-    const recordedOrder = circles.length > 0 ? [] : (inferred.get(draft) ?? []);
-    const earlier = hasResource(draft) ? [...new Set([...own.needs, ...recordedOrder])] : readOrder(draft, resources);
+    const firm = circles.length > 0 ? [] : (inferred.get(draft) ?? []);
+    const soft = likely.get(draft) ?? [];
+    const recordedOrder = [...firm, ...soft];
+    const earlier = hasResource(draft) ? [...new Set([...own.needs, ...firm])] : readOrder(draft, resources);
     declarations.set(step.address, {
       address: step.address,
       action: action.spec,
@@ -90,6 +94,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
         softDependsOn: readSources(draft, resources),
         mayRead: possibleSources(draft, resources),
       }),
+      ...(soft.length > 0 && { softDependsOn: soft }),
       batchKey: null,
       ...(recordedOrder.length === 0 ? {} : { recordedOrder }),
       ...own,

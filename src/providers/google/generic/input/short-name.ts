@@ -1,6 +1,7 @@
 // Makes a step's full `name` or `parent` from its short name, the inputs for the other pieces, and the keys of place.
 
 import { EXAMPLE_PLACES, type PlaceKey } from '../../../../core/steps/common-keys.ts';
+import { withLikely } from '../../../../core/values/declared-results.ts';
 import {
   display,
   isUnknown,
@@ -11,7 +12,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { NAMING_PATH } from '../../definition/api-action.ts';
-import { type InputCompletion, shortIdOf, stepNamedBy } from '../../definition/place-keys.ts';
+import { type InputCompletion, shortIdOf, stepNamedBy, withLinkFirst } from '../../definition/place-keys.ts';
 import { isZone, relativeName } from '../../tables/names.ts';
 import { type ApiKind, hasIdAsName } from '../model/collections.ts';
 import { type NameTemplate, type Naming, namingOf, type Piece, placedIn } from '../model/name-templates.ts';
@@ -115,10 +116,22 @@ class NameBuilder {
     const [first] = name.parts?.filter((part) => part !== '') ?? [];
     if (this.#hasOwnPiece() || typeof first === 'string' || STARTS_AN_ID.test(name.template?.text ?? '')) return true;
     if (this.#verb === 'ensure' && shortIdOf(name) !== null) return true;
+    if (this.#takesProjectLikeItsValue(name)) return true;
     const hasAllPieces = this.#naming.ofNames.some(
       ({ pieces }) => pieces.length > 1 && pieces.every((one) => this.#isGiven(one)),
     );
     return this.#kind.rules.shortForm.wasShort === true && (hasAllPieces || this.#keyOf('parent') !== undefined);
+  }
+
+  /** Whether the name's likely value is a short name, which the key `project` completes. */
+  #takesProjectLikeItsValue(name: Unknown): boolean {
+    const isInProject = this.#naming.ofNames.some(({ owner }) => owner?.word === 'projects');
+    if (!isInProject || !this.#completion.has('project') || shortIdOf(withLikely(name)) === null) return false;
+    if (this.#kind.rules.service.hasNumericIds !== true) return true;
+    // Linking puts a Compute step's link in place of its name. If that gives a name of this kind, it keeps its project.
+    const linked = withLikely(withLinkFirst(name) ?? null);
+    if (typeof linked !== 'string' || !linked.includes(`//${this.#kind.service}.`)) return true;
+    return this.#kind.byName(relativeName(linked), '', false) === undefined;
   }
 
   #isGiven({ key, sort }: Piece): boolean {

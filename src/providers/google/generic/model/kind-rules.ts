@@ -314,6 +314,10 @@ export interface ObjectStore {
   /** The `name` of the step that declares it. */
   stepName(object: string): string;
   read(object: string): Pick<ApiRequest, 'service' | 'method' | 'path'>;
+  /** The inverse of `stepName`. */
+  objectOfStep(name: string): string;
+  /** Like `stepName`, for a value that waits for a result. The name has placeholders. Null for any other value. */
+  awaitedStepName(value: Value): string | null;
 }
 
 /** A kind that copies a bucket object when it is deployed. */

@@ -9,6 +9,7 @@ import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
 import { isAtOrBelow, isPosition, type Keys, valuesAt } from '../../../../core/value-paths.ts';
+import { withLikely } from '../../../../core/values/declared-results.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -17,6 +18,7 @@ import {
   type JsonObject,
   jsonEquals,
   objectOf,
+  referencesIn,
   scalarText,
   textAt,
 } from '../../../../core/values/value.ts';
@@ -50,16 +52,45 @@ const TIMES = ['updateTime', 'createTime', 'creationTimestamp'];
  * The sources that the resource follows. It does not follow one that is pinned to a generation, or is under
  * `create_only`.
  */
-export function sourcesOf({ rules, createOnly, desired }: Resource): readonly Source[] {
+export function sourcesOf(resource: Resource): readonly Source[] {
+  return followedValues(resource).flatMap(({ value, sentAs, store }) => {
+    const object = store.objectIn(value);
+    return object === null ? [] : { object, sentAs, store };
+  });
+}
+
+function followedValues({ rules, createOnly, desired }: Resource) {
   const isFollowed = (path: string) => !createOnly.some((outer) => isAtOrBelow(path, outer));
   const { from = [], store } = rules.copies;
   if (store === undefined) return [];
-  return from.filter(isFollowed).flatMap((path) =>
-    valuesAt(desired, path.split('.')).flatMap(({ value, keys }) => {
-      const object = store.objectIn(value);
-      return object === null ? [] : { object, sentAs: sentPart(keys), store };
-    }),
-  );
+  return from
+    .filter(isFollowed)
+    .flatMap((path) => valuesAt(desired, path.split('.')))
+    .map(({ value, keys }) => ({ value, sentAs: sentPart(keys), store }));
+}
+
+/** The names of the steps that upload the sources which wait for a result. They match if they wait for the same one. */
+export function awaitedUploads(resource: Resource): readonly string[] {
+  return followedValues(resource).flatMap(({ value, store }) => store.awaitedStepName(value) ?? []);
+}
+
+/**
+ * The sources that wait for a result, and that a dependency uploads. The value may turn out as it was, so the plan must
+ * also show the new content. The object is the one that the upload declares.
+ */
+function awaitedSources(resource: Resource, { dependencies }: Target): readonly Source[] {
+  return followedValues(resource).flatMap(({ value, sentAs, store }) => {
+    if (store.awaitedStepName(value) === null) return [];
+    const likely = store.objectIn(withLikely(value));
+    const uploads = (dependencies?.() ?? []).filter(
+      ({ desired }) => 'content' in desired && isKnown(desired['name'] ?? null),
+    );
+    const objectOfUpload = ({ desired }: Dependency) => store.objectOfStep(textAt(desired, 'name'));
+    const upload =
+      uploads.find((one) => objectOfUpload(one) === likely) ??
+      uploads.find(({ address }) => referencesIn(value).some((ref) => ref.address === address));
+    return upload === undefined ? [] : { object: objectOfUpload(upload), sentAs, store };
+  });
 }
 
 /** A request sends a list whole, so the keys end at the first one. */
@@ -118,7 +149,7 @@ export async function compareCopies(
   target: Target,
   reads: Reads,
 ): Promise<Copies | undefined> {
-  const sources = target.purpose === 'delete' ? [] : sourcesOf(resource);
+  const sources = target.purpose === 'delete' ? [] : [...sourcesOf(resource), ...awaitedSources(resource, target)];
   if (sources.length === 0) return undefined;
   const logged = target.interrupted?.fact?.memory?.copies ?? target.history?.memory?.copies ?? [];
   const states = await Promise.all(
