@@ -30,6 +30,8 @@ describe('a deletion', () => {
     const drop = stepOf('drop', 'vpc.network.delete', {}, { logicalId: 'network' });
     expect(changes(await run(cloud, [drop]))).toEqual({ drop: 'none' });
     const recorded = { drop: idOf(made, 'network') };
-    expect(whyOf(await run(cloud, [drop], { recorded }), 'drop')).toMatch(/^NOT_OURS .* put it back for one apply/);
+    expect(await run(cloud, [drop], { recorded })).toMatchObject([
+      { assessment: { obstacles: [{ code: 'NOT_OURS', hint: expect.stringContaining('put it back for one apply') }] } },
+    ]);
   });
 });
