@@ -10,7 +10,7 @@ import { eachLeaf, fieldKeys, placeText } from '../../../../core/value-paths.ts'
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { Field } from '../model/field.ts';
-import { isBookkeeping, TOP_IDS } from '../model/profile.ts';
+import { isBookkeeping, TOP_IDS, TOP_TIMES } from '../model/profile.ts';
 import type { Resource } from '../model/resource.ts';
 
 export const FROM_ENVIRONMENT = 'write "{{ env.NAME }}", and list NAME under expose_env in ~/.config/infra/config.yaml';
@@ -33,7 +33,9 @@ export function isNewerSecret(leaf: unknown, field: Field): boolean {
 export function isNewerFreeText(leaf: unknown, field: Field): leaf is string {
   if (!field.isNewer || typeof leaf !== 'string') return false;
   const isIdentity = field.path === 'name' || TOP_IDS.includes(field.path);
-  if (isIdentity || isBookkeeping(field.newerKeys.join('.'), leaf)) return false;
+  // A secret version has no schema, and only this time tells it from an earlier one of its name.
+  const isTime = TOP_TIMES.includes(field.path) && /^[\d-]+T[\d:.]+Z$/.test(leaf);
+  if (isIdentity || isTime || isBookkeeping(field.newerKeys.join('.'), leaf)) return false;
   return reportFilter(undefined, null).value(leaf, field.path) !== leaf;
 }
 
