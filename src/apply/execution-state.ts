@@ -17,6 +17,7 @@ import { FEWEST_FOR_ABSENCE } from '../providers/read-records.ts';
 import type { WaitingStep, WriteHooks } from '../providers/write-records.ts';
 import { Slots } from './concurrency-slots.ts';
 import type { Journal } from './journal.ts';
+import { MovedResults } from './moved-results.ts';
 import { RecentChanges } from './recent-changes.ts';
 import { withTimeLimit } from './time-limit.ts';
 
@@ -61,6 +62,7 @@ export interface Execution extends ExecutionRequest {
   readonly slots: Slots;
   readonly hooks: WriteHooks;
   readonly recent: RecentChanges;
+  readonly moved: MovedResults;
   /**
    * The stacks in which a write has failed whose provider can roll back. No further write starts in them, even under
    * `--no-rollback`. The value is the diagnostic for their remaining steps.
@@ -120,6 +122,7 @@ export function startExecution(request: ExecutionRequest): Execution {
       onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
     },
     recent: new RecentChanges(() => ports.clock.now(), request.log),
+    moved: new MovedResults(request.steps, request.prepared.playbook),
     stoppedStacks: new Map(),
     deletedUrns: new Set(),
     existingSuccessors: new Map(),

@@ -12,6 +12,7 @@ import { isLeftOut, type PlannedOutput, showOutputChange, stepsOfOutput } from '
 import { type JoinedRun, needsRows, outputsRows, refreshedOutputs } from '../plan/stack-log-rows.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { Journal } from './journal.ts';
+import type { MovedResults } from './moved-results.ts';
 import { whyUnsuccessful } from './phase-gate.ts';
 
 /**
@@ -32,6 +33,7 @@ export function changedNeeds({ playbook, target }: Prepared, rows: readonly Stac
 interface Run extends JoinedRun, Pick<PlanRun, 'outputs'> {
   readonly journal: Journal;
   readonly digest: string;
+  readonly moved: MovedResults;
 }
 
 export class Publishing {
@@ -58,7 +60,7 @@ export class Publishing {
     await this.#append(needsRows(this.#run, [...this.#rows, ...coming], this.#hasSucceeded));
   }
 
-  /** Publishes the outputs whose steps have succeeded. Returns the error if the log does not take them. */
+  /** Publishes the outputs whose steps have succeeded. Returns the errors for those that can't be published. */
   async end(): Promise<readonly Diagnostic[]> {
     const { prepared, outputs = [], journal } = this.#run;
     if (prepared.verb === 'destroy' || journal.failure !== null) return [];
@@ -68,10 +70,18 @@ export class Publishing {
     });
     try {
       await this.#publish(new Map(reached));
-      return [];
+      return this.#outdated();
     } catch (error) {
       return [causeOf(error)];
     }
+  }
+
+  /** An error for each output whose planned value has moved, also if the plan left that output unchanged. */
+  #outdated(): readonly Diagnostic[] {
+    const { prepared, moved } = this.#run;
+    return (prepared.playbook.publishers ?? []).flatMap(({ stack, outputs }) =>
+      outputs.flatMap((output) => moved.ofOutput(stack, output)),
+    );
   }
 
   /** The plan's changes, each with its outcome. */
@@ -84,13 +94,13 @@ export class Publishing {
 
   /**
    * The change of an output with its value after the apply. Null if the output keeps its published value, because its
-   * steps have not succeeded or the value is still unknown.
+   * steps have not succeeded, the planned value has moved, or the value is still unknown.
    */
   #finalOf(change: PlannedOutput): PlannedOutput | null {
-    const { steps } = this.#run;
+    const { steps, moved } = this.#run;
     const { output } = change;
     if (output === null || change.secret) return change;
-    if (!this.#isReady(output)) return null;
+    if (!this.#isReady(output) || moved.ofOutput(change.stack, output).length > 0) return null;
     if (!change.unknown) return change;
     const { value, isSecret: secret, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
     if (errors.length > 0 || !isKnown(value)) return null;

@@ -144,8 +144,9 @@ class Walker {
   }
 
   /**
-   * How a ready step ends without being run: it is blocked, held or read already, a step before it has failed, or the
-   * run has stopped. Null in the ordinary case, in which the step goes on to its read, its write or its facts.
+   * How a ready step ends without being run: it is blocked, held or read already, a step before it has failed, a
+   * result that it was given has moved, or the run has stopped. Null in the ordinary case, in which the step goes on to
+   * its read, its write or its facts.
    */
   #endWithoutWork(run: StepRun): StepEnd | null {
     if (run.change === 'blocked') return run.record === null ? ended('blocked') : null;
@@ -159,6 +160,8 @@ class Walker {
       if (run.held === null && run.change === 'none') return onlyEndsOptOut(run) ? null : unchangedEnd(run);
     }
     if (run.held !== null) return ended('held');
+    const moved = this.#execution.moved.ofStep(run);
+    if (moved.length > 0) return ended('refused', ...moved.map((why) => run.locate(why)));
     if (run.change === 'read' && run.result.complete)
       return { ...ended('read'), resource: run.result.data['resource'] ?? null };
     const stopped = run.change === 'none' ? null : whyStopped(this.#execution);

@@ -213,6 +213,8 @@ export interface PlanRequest {
   readonly ahead?: AheadReaders;
   /** Folds the log once for all the planning of a run. An apply reads the log again under its lock. */
   readonly readLog?: (target: string) => Promise<LogState>;
+  /** For the outputs that are planned while stacks are loaded. See `Planning`. */
+  readonly hasOlderResults?: true;
 }
 
 export function readLog(
@@ -245,6 +247,8 @@ export interface ApplyRequest extends PlanRequest {
   readonly reviewed: PlanResult | null;
   /** Stores the confirmed plan before the first write, so that an interrupted apply can be resumed. */
   keepPlan(result: PlanResult): Promise<void>;
+  /** Set if stacks were loaded with planned outputs of others. Loads them again, under `hasOlderResults`. */
+  readonly loadWithOlderResults?: (() => Promise<Playbook>) | undefined;
 }
 
 /** The result of an apply that was refused before it sent any write, for example because its digest is stale. */

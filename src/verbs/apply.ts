@@ -148,18 +148,19 @@ async function planAgain(locked: LockedApply): Promise<PlannedApply> {
   );
   const openCreates = log.openIntents.filter(({ intent }) => intent.operation === 'create');
   const alreadyWritten = new Set([...recorded, ...interruptedSteps(locked, openCreates)]);
-  const planned = await planAsConfirmed(request, planning, log, (from) =>
-    planVerb({ ...from, alreadyWritten }, request.verb),
-  );
-  emitSummary(ports, planned.plan);
-
-  const runs = [...planned.steps.values()];
   const published = log.stackRows.flatMap((row) =>
     row.type === 'stack.outputs' && row.digest === request.confirm ? `${row.stack}:outputs` : [],
   );
-  const traced = runs.flatMap(({ settlement }) => settlement?.open ?? []);
-  const begun = new Set([...recorded, ...published, ...interruptedSteps(locked, traced)]);
-  return { ...locked, planning, planned, runs, begun };
+  const begunIn = ({ steps }: PlanRun) => {
+    const traced = [...steps.values()].flatMap(({ settlement }) => settlement?.open ?? []);
+    return new Set([...recorded, ...published, ...interruptedSteps(locked, traced)]);
+  };
+  const planned = await planAsConfirmed(request, planning, log, {
+    plan: (from) => planVerb({ ...from, alreadyWritten }, request.verb),
+    isConfirmed: (one) => checkConfirmation(request, one, begunIn(one)) === null,
+  });
+  emitSummary(ports, planned.plan);
+  return { ...locked, planning, planned, runs: [...planned.steps.values()], begun: begunIn(planned) };
 }
 
 /** The addresses of the steps for which an apply of the confirmed digest has left one of these intents open. */
@@ -246,7 +247,7 @@ async function execute(apply: PlannedApply, plan: Plan): Promise<Executed> {
     onEnd,
   });
   const publishing = new Publishing(
-    { ...planned, prepared, ownership: planning.ownership, journal, digest: request.confirm },
+    { ...planned, prepared, ownership: planning.ownership, journal, digest: request.confirm, moved: execution.moved },
     log.stackRows,
   );
 

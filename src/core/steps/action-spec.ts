@@ -84,6 +84,18 @@ export interface ActionSpec extends ResultSources {
    * change would alter it: `{ address: ['address'], gatewayAddress: [] }`.
    */
   readonly stableResults?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** Whether a further result stays known through an update. The apply checks each one that another step was given. */
+  readonly keepsResult?: ((result: UntouchedResult) => boolean) | undefined;
+}
+
+/** A value of a live resource that the planned update does not set. */
+export interface UntouchedResult {
+  readonly keys: Keys;
+  readonly value: Json;
+  /** The paths that the update changes. */
+  readonly changed: readonly string[];
+  readonly desired: ValueObject;
+  readonly live: PresentObservation;
 }
 
 /** The ways in which the engine treats an action's steps differently. An action without them has none of these. */

@@ -82,6 +82,7 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
   const request: CheckedApply = {
     ...run.request,
     ...confirmed,
+    loadWithOlderResults: loaded.loadWithOlderResults,
     keepPlan: async (result) => {
       await check?.(result.plan);
       await keepPlan(loaded, result, host.now());

@@ -91,8 +91,10 @@ export async function withPlaybookRun<T>(
       if (opened.withOtherStacks !== undefined) {
         const { confirm } = call.flags;
         const reviewed = confirm === null ? null : await reviewedPlan({ ...call, loaded, sharedPlans }, confirm);
-        const requestFor = (next: LoadedPlaybook) => use(next).then(() => ({ ...requestOf(next), readLog }));
-        loaded = await opened.withOtherStacks({ ports, requestFor, reviewed: reviewed?.plan ?? null });
+        const withLog = (next: LoadedPlaybook) => ({ ...requestOf(next), readLog });
+        const requestFor = (next: LoadedPlaybook) => use(next).then(() => withLog(next));
+        const stacksRun = { ports, requestFor, requestOf: withLog, reviewed: reviewed?.plan ?? null };
+        loaded = await opened.withOtherStacks(stacksRun);
         await use(loaded);
       }
       loaded = { ...loaded, notices: [...loaded.notices, ...notices] };

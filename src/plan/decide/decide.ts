@@ -275,7 +275,7 @@ function publishResult(context: PlanContext, run: Deciding): void {
   publishLive(run);
   warnOfCondition(run);
   if (run.change === 'update' && context.olderLateValues === undefined)
-    run.result = { ...run.result, stable: stableResults(run) };
+    run.result = { ...run.result, stable: stableResults(run, context.hasOlderResults) };
   publishKey(run);
 }
 

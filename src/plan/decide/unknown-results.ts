@@ -25,9 +25,10 @@ import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 
 /**
  * For a step that will be updated, returns a lookup by key path. The lookup gives the live value if the update can't
- * change that value, such as a service's URL when only its image changes. Otherwise it gives undefined.
+ * change that value, such as a service's URL when only its image changes. Otherwise it gives undefined. For
+ * `hasOlderResults`, see `Planning`.
  */
-export function stableResults({ live, diff, desired, item: { spec } }: DecidedStep) {
+export function stableResults({ live, diff, desired, item: { spec } }: DecidedStep, hasOlderResults = false) {
   const changed = differencesOf({ diff, leaves: live?.change.leaves }).map(
     ({ path }) => elementsOn(path)[0]?.list ?? path,
   );
@@ -35,7 +36,7 @@ export function stableResults({ live, diff, desired, item: { spec } }: DecidedSt
   const declared = displayObject(desired);
   return (keys: readonly string[]): Json | undefined => {
     const value = keys.length === 0 ? undefined : memberAt(live?.resource ?? null, keys);
-    if (value === undefined) return undefined;
+    if (live === null || value === undefined) return undefined;
     const path = keys.join('.');
     const [, causes] = Object.entries(spec.stableResults ?? {}).find(([stable]) => isAtOrBelow(path, stable)) ?? [];
     if (causes !== undefined) return causes.some(isTouched) ? undefined : value;
@@ -44,7 +45,8 @@ export function stableResults({ live, diff, desired, item: { spec } }: DecidedSt
     const mayMove = keys.some(isPosition) && isTouched(path);
     const isAsDeclared = !mayMove && jsonEquals(value, memberAt(declared, keys));
     const isFixed = typeof value !== 'object' && spec.fieldMarks?.isFixed?.(keys) === true;
-    return isAsDeclared || (isFixed && !isTouched(path)) ? value : undefined;
+    const isKept = () => !hasOlderResults && spec.keepsResult?.({ keys, value, changed, desired, live }) === true;
+    return isAsDeclared || (!isTouched(path) && (isFixed || isKept())) ? value : undefined;
   };
 }
 

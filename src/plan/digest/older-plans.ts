@@ -5,7 +5,7 @@ import { undeclaredValues } from '../../core/secrets/env-and-header-values.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { mapLeaves, memberAt } from '../../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
-import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
+import { displayObject, type Json, type JsonObject, referencesIn } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { hasOlderClaims } from '../../ownership/claims.ts';
 import { type Planning, startPlanning } from '../context.ts';
@@ -18,6 +18,12 @@ import type { StepRun } from '../step-run.ts';
 import { hashForDigest } from './hash-secrets.ts';
 import { dependsOnNewerRules, refuseLateExpressions } from './older-placeholder-rules.ts';
 
+interface Planner {
+  plan(from: Planning): Promise<PlanRun>;
+  /** Whether the plan is the confirmed one, or what an interrupted apply has left of that. */
+  isConfirmed(planned: PlanRun): boolean;
+}
+
 /**
  * Plans so that a digest from an earlier release or moment can still be confirmed. If today's plan does not have the digest
  * `confirm`, plans again under the older rules, and returns that plan if its digest matches. Otherwise returns today's
@@ -27,12 +33,13 @@ import { dependsOnNewerRules, refuseLateExpressions } from './older-placeholder-
  * - Releases up to 0.4.0 knew only the identifiers of an updated resource, and blocked each step with a late
  *   expression.
  * - Releases up to 0.5.0 had a folder's path in URNs, and ordered and deferred reads by other rules.
+ * - Releases up to 0.16.0 knew fewer results of an updated resource. A half-applied plan of theirs resumes too.
  */
 export async function planAsConfirmed(
   request: ApplyRequest,
   planning: Planning,
   log: LogState,
-  plan: (from: Planning) => Promise<PlanRun>,
+  { plan, isConfirmed }: Planner,
 ): Promise<PlanRun> {
   const { confirm } = request;
   const today = await plan(planning);
@@ -43,10 +50,18 @@ export async function planAsConfirmed(
     const asReviewed = await plan(await startPlanning(ports, planning.prepared, beforeOffers));
     if (asReviewed.plan.digest === confirm) return asReviewed;
   }
+  const hasOlderResults = true;
+  if (refersToUpdate(today, planning.prepared) && !isConfirmed(today)) {
+    const prepared = await withOlderOutputs(ports, request, planning.prepared);
+    for (const state of beforeOffers === null ? [log] : [log, beforeOffers]) {
+      const asReleased = await plan({ ...(await startPlanning(ports, prepared, state)), hasOlderResults });
+      if (state === log ? isConfirmed(asReleased) : asReleased.plan.digest === confirm) return asReleased;
+    }
+  }
   const withOlderReferences = await preparedAsReleased(ports, request, planning.prepared);
   const prepared = withOlderReferences ?? planning.prepared;
   if (withOlderReferences !== null) {
-    const asReleased = await plan(await startPlanning(ports, prepared, log));
+    const asReleased = await plan({ ...(await startPlanning(ports, prepared, log)), hasOlderResults });
     if (asReleased.plan.digest === confirm) return asReleased;
   }
   const claims = [
@@ -60,6 +75,24 @@ export async function planAsConfirmed(
     if (asReleased.plan.digest === confirm) return asReleased;
   }
   return today;
+}
+
+/** Whether a step or an output refers to a resource that the plan updates, also through a read step. */
+function refersToUpdate({ steps }: PlanRun, { playbook }: Prepared): boolean {
+  const ofSteps = [...steps.values()].map(({ item }) => item.declaration.desired);
+  const values = [...ofSteps, ...(playbook.outputs ?? []).map(({ value }) => value)];
+  return referencesIn(values).some(({ address }) => steps.get(address)?.result.stable !== undefined);
+}
+
+/** The stacks, each loaded with the outputs that 0.16.0 would know of those that it needs. Else `prepared` itself. */
+async function withOlderOutputs(ports: EnginePorts, request: ApplyRequest, prepared: Prepared): Promise<Prepared> {
+  try {
+    const playbook = await request.loadWithOlderResults?.();
+    return playbook === undefined ? prepared : await prepareWithReads(ports, { ...request, playbook });
+  } catch (error) {
+    if (error instanceof DiagnosticError) return prepared;
+    throw error;
+  }
 }
 
 /** The log without the offers that today's plan would take. Null if there are none. */

@@ -1,7 +1,8 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
-import type { ActionSpec, Declaration } from '../../core/steps/action-spec.ts';
+import type { ActionSpec, Declaration, UntouchedResult } from '../../core/steps/action-spec.ts';
 import { MODIFIER_KEYS, type StepKind } from '../../core/steps/step.ts';
+import { isPosition } from '../../core/value-paths.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import type { Successors } from './definition/replacement-conflicts.ts';
@@ -121,6 +122,13 @@ const GENERIC_ACTION: Pick<ActionSpec, 'generic' | 'modifiers' | 'traits'> = {
   },
 };
 
+/** For a hand-written kind, whose field `display_name` is the result `displayName`. */
+function isUntouchedField(fields: Declaration['fields'], { keys, value, changed }: UntouchedResult): boolean {
+  const [key = ''] = keys;
+  const field = Object.keys(fields).find((one) => one.replaceAll('_', '').toLowerCase() === key.toLowerCase());
+  return field !== undefined && !changed.includes(field) && typeof value !== 'object' && !keys.some(isPosition);
+}
+
 function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])[] {
   const resource = isResource(definition) ? definition : null;
   return definition.actions.map((action) => {
@@ -137,6 +145,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       ...(action.secrets === undefined ? {} : { secrets: action.secrets }),
       words: planWordsFor(definition, action, RULE_BOOK),
       stableResults: { ...SET_AT_CREATION, ...RULE_BOOK.ofService(definition.service).stableResults },
+      keepsResult: action.keepsResult ?? ((result) => isUntouchedField(resource?.fields ?? {}, result)),
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
       hintForKey: action.hintForKey,
       fileInputs: action.fileInputs,

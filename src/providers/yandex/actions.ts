@@ -8,7 +8,7 @@ import { fieldKey, inputsOf, secretPathsOf, shortName } from './define-kind.ts';
 import { idRule } from './inputs/formats.ts';
 import type { Field, KindDefinition } from './kind-types.ts';
 import { OWNER_LABELS, SPEC_LABEL } from './live-resource.ts';
-import { likelyResultOf } from './step-results.ts';
+import { keepsResult, likelyResultOf } from './step-results.ts';
 
 const ACCOUNT_AS_MEMBER = { prefix: 'serviceAccount:', path: 'resource.id' };
 
@@ -90,6 +90,7 @@ function defineAction(
     member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
     likelyResult: definition === null ? undefined : likelyResultOf(definition, verb),
     stableResults: { ...SET_AT_CREATION, ...definition?.results.stable },
+    keepsResult,
     ...(definition === null ? {} : { words: planWordsFor(definition, verb === 'ensure') }),
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),
   };

@@ -1,6 +1,8 @@
 // A step's result, as later steps read it.
 
+import type { UntouchedResult } from '../../core/steps/action-spec.ts';
 import { type LikelyResult, likeInput, type ResultShape } from '../../core/steps/result-shape.ts';
+import { isAtOrBelow } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { mapMembers } from '../../core/values/value.ts';
 import type { KindDefinition } from './kind-types.ts';
@@ -17,6 +19,14 @@ export function summaryOf({ id, name, kind, status, zoneId, labels, publicAddres
   // A bucket's tags take any text.
   const shown = mapMembers(labels, (text) => (isCredential(text) ? REDACTED : text));
   return { id, name, kind, status, zone_id: zoneId, labels: shown, public_addresses: publicAddresses };
+}
+
+/** An edit of only labels or the description keeps all other results. Any other update keeps the untouched labels. */
+export function keepsResult({ keys, changed, live }: UntouchedResult): boolean {
+  if (keys[0] === 'labels') return keys.length === 2;
+  const isCosmetic = (path: string) => path === 'description' || isAtOrBelow(path, 'labels');
+  // A machine that an interrupted update left stopped is started, and may get another address.
+  return changed.length > 0 && changed.every(isCosmetic) && live.restart === undefined;
 }
 
 const SUMMARY = {

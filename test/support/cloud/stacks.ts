@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import type { GoogleEmulatorOptions } from '../../../src/emulator/google/server.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { type Cloud, ORG, openCloudInside } from './google.ts';
 import { yamlText } from './playbooks.ts';
@@ -29,7 +30,9 @@ export const bucket = (name = 'acme-{{ infra.stack }}', keys: object = {}) => ({
 });
 
 /** A repository with dev, prod and previews, on a cloud that has their projects. */
-export async function openStacks(options: { readonly operationPolls?: number } = {}): Promise<Stacks> {
+export async function openStacks(
+  options: Pick<GoogleEmulatorOptions, 'operationPolls' | 'clock'> = {},
+): Promise<Stacks> {
   const services = APIS.map((name) => `${name}.googleapis.com`);
   const billingAccountName = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
   const projects = ['acme-dev', 'acme-prod'].map((projectId) => ({

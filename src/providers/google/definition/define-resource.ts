@@ -56,6 +56,8 @@ export interface ActionDefinition extends ResultSources {
   readonly result?: ResultShape;
   readonly input: readonly InputField[];
   readonly generic?: FieldMarks;
+  /** Default: a single value stays if it is in one of the kind's `fields`. */
+  readonly keepsResult?: ActionSpec['keepsResult'];
   readonly secrets?: ActionSpec['secrets'];
   readonly hintForKey?: ActionSpec['hintForKey'];
   readonly fileInputs?: ActionSpec['fileInputs'];

@@ -81,6 +81,8 @@ export interface FieldFacts {
   /** A word that asks Google to pick the value. A policy can't tell what it stands for. */
   readonly pickedBy?: string;
   readonly moved?: Mover;
+  /** Google changes the field when one of these is edited. So a plan does not know its value after such an update. */
+  readonly movesWith?: readonly string[];
   /** The limits that no generated row has, or has wrong. A plan warns of a new value beyond them. */
   readonly limits?: Limits;
   /** The field is the older spelling of this one. Google returns both, and a create refuses them together. */

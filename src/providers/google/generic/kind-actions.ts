@@ -18,6 +18,7 @@ import type { Verb } from './input/short-name.ts';
 import { declaredResults, hasFullName, likelyResult } from './input-results.ts';
 import { type ApiKind, type Collection, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
+import { keepsResult } from './model/kept-results.ts';
 import { namingOf } from './model/name-templates.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
 import { REVISION, type Resource } from './model/resource.ts';
@@ -56,6 +57,7 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     member: verb === 'ensure' || verb === 'describe' ? memberOf(api, verb) : undefined,
     hasFullName: () => api.collections().every(hasFullName),
     generic: marksOf(api),
+    keepsResult: (result) => keepsResult(resourceOf(api, result.desired), result),
     ...(verb === 'ensure' && issued !== undefined && { secrets: { issued: `resource.${issued.field}` } }),
     ...(verb === 'describe' && hasPayload && { secrets: { hasPayload } }),
     parse: (step) => {

@@ -157,7 +157,16 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   bigquerydatatransfer: {
     product: 'BigQuery',
     // A transfer has the state of its last run.
-    kinds: { transferConfigs: { health: { states: { PENDING: 'ready', FAILED: 'ready', CANCELLED: 'ready' } } } },
+    kinds: {
+      transferConfigs: {
+        health: { states: { PENDING: 'ready', FAILED: 'ready', CANCELLED: 'ready' } },
+        fields: {
+          'schedule scheduleOptions scheduleOptionsV2': {
+            movesWith: ['schedule', 'scheduleOptions', 'scheduleOptionsV2'],
+          },
+        },
+      },
+    },
   },
   ces: {
     kinds: {

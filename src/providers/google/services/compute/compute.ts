@@ -112,6 +112,9 @@ export const refinement = [
   refine('compute.snapshots', { deletion: { holdsData: true } }),
   refine('compute.storagePools', { deletion: { holdsData: true } }),
   refine('compute.futureReservations', {
+    fields: {
+      'timeWindow autoCreatedReservationsDeleteTime': { movesWith: ['timeWindow', 'autoCreatedReservationsDuration'] },
+    },
     update: { repeats: ['name'] },
     compare: { same: { 'shareSettings.projectMap': sameProjects } },
   }),

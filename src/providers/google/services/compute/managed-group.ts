@@ -55,7 +55,7 @@ const manager = refine('compute.instanceGroupManagers', {
     'updatePolicy.instanceRedistributionType': { absent: 'PROACTIVE', omitsDefault: true },
     listManagedInstancesResults: { absent: 'PAGELESS' },
     versions: { notImported: repeatsTemplate },
-    instanceTemplate: { notImported: (group) => !repeatsTemplate(group) },
+    instanceTemplate: { notImported: (group) => !repeatsTemplate(group), movesWith: ['versions'] },
     'versions.targetSize': { absent: {} },
     targetSize: {
       moved: { by: 'autoscaler', explains: (_, __, group) => Boolean(valueAt(group, 'status.autoscaler')) },

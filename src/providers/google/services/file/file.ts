@@ -44,7 +44,7 @@ export const refinement = [
       guard: 'deletionProtectionEnabled',
       refused: { contents: ['snapshots'], option: 'force' },
     },
-    fields: { 'networks.reservedIpRange': { created: VARIES } },
+    fields: { 'networks.reservedIpRange': { created: VARIES }, capacityGb: { movesWith: ['fileShares'] } },
   }),
   refine('file.backups', { deletion: { holdsData: true } }),
   refine('file.instances.shares', { deletion: { holdsData: true } }),

@@ -18,7 +18,10 @@ export const refinement = [
       fixed: ['metricDescriptor.metricKind', 'metricDescriptor.valueType'],
     },
     order: { aliases: metricAliases },
-    fields: { 'metricDescriptor.name metricDescriptor.type': { outputOnly: true } },
+    fields: {
+      'metricDescriptor.name metricDescriptor.type': { outputOnly: true },
+      'metricDescriptor.description': { movesWith: ['description'] },
+    },
   }),
   refine('logging.exclusions', { lock: { per: 'parent' } }),
 ];

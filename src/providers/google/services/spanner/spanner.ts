@@ -77,6 +77,7 @@ const instance = refine('spanner.instances', {
       moved: AUTOSCALING,
       notImported: (fields) => hasNoCapacity(fields) || Boolean(fields['nodeCount']),
     },
+    'nodeCount processingUnits': { movesWith: ['nodeCount', 'processingUnits', 'autoscalingConfig'] },
     edition: pinned('STANDARD'),
     instanceType: pinned('PROVISIONED'),
     defaultBackupScheduleType: pinned(

@@ -97,6 +97,9 @@ export const INSTANCE_FIELDS: FieldTable = {
   'settings.ipConfiguration.requireSsl **.enablePrivatePathForGoogleCloudServices': { absent: ZERO },
   'settings.ipConfiguration.authorizedNetworks.value': { limits: { form: 'range' } },
   'settings.ipConfiguration.sslMode': { absent: 'ALLOW_UNENCRYPTED_AND_ENCRYPTED', created: sslModeOfNew },
+  'settings.ipConfiguration.sslMode settings.ipConfiguration.requireSsl': {
+    movesWith: ['settings.ipConfiguration.sslMode', 'settings.ipConfiguration.requireSsl'],
+  },
   'settings.ipConfiguration.serverCaMode': { absent: 'GOOGLE_MANAGED_INTERNAL_CA' },
   'settings.edition': { absent: 'ENTERPRISE', ...pinned(given(({ resource }) => editionOf(resource))) },
   '**.retentionUnit': { absent: 'COUNT', alwaysWritten: true },

@@ -1,0 +1,84 @@
+import { describe, expect, test } from 'vitest';
+import { stepAt } from '../../support/cloud/google.ts';
+import { google } from '../../support/cloud/playbooks.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { changesOf } from '../../support/scenes/late-values.ts';
+import { DISK, MACHINE } from '../../support/scenes/yandex.ts';
+import { NETWORK } from '../../support/yandex-services/documented.ts';
+import {
+  changes,
+  declareServices,
+  EVERYTHING,
+  edited,
+  only,
+  openServices,
+  settled,
+} from '../../support/yandex-services/steps.ts';
+
+const DATASET = `${PROJECT}/datasets/events`;
+const dataset = (description: string) => google('dataset', 'bigquery.datasets.ensure', { name: DATASET, description });
+const table = (source: string, columns = ['id']) =>
+  google('table', 'bigquery.datasets.tables.ensure', {
+    name: `${PROJECT}/datasets/{{ steps.${source}.resource.datasetReference.datasetId }}/tables/orders`,
+    schema: { fields: columns.map((name) => ({ name, type: 'STRING' })) },
+  });
+const topic = (label: string) =>
+  google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/news`, labels: { label } });
+
+describe('on Google', () => {
+  test.each(['dataset', 'found'])(
+    "a dataset's new description leaves alone a table that takes its id from %s",
+    async (source) => {
+      const rest = [google('found', 'bigquery.datasets.describe', { name: DATASET }), table(source)];
+      const cloud = await openProjectWith([dataset('first'), ...rest]);
+      const { plan, writes } = await applySteps(cloud, [dataset('second'), ...rest]);
+      expect(changesOf(plan)).toEqual({ dataset: 'update', found: 'read', table: 'none' });
+      expect(writes).toHaveLength(1);
+    },
+  );
+
+  test("a new column keeps the table's id known, but not the time of its last change", async () => {
+    const steps = (path: string, columns?: string[]) => [
+      dataset('first'),
+      table('dataset', columns),
+      topic(`{{ steps.table.resource.${path} }}`),
+    ];
+    const cloud = await openProjectWith(steps('tableReference.tableId'));
+    const { plan } = await applySteps(cloud, steps('tableReference.tableId', ['id', 'total']));
+    expect(changesOf(plan)).toEqual({ dataset: 'none', table: 'update', topic: 'none' });
+    cloud.declare(steps('lastModifiedTime', ['id', 'total', 'tax']));
+    expect(stepAt((await cloud.plan()).plan, 'topic').unknown).toHaveLength(1);
+  });
+
+  test('a value that the update sets waits for it', async () => {
+    const user = topic('{{ steps.dataset.resource.description }}');
+    const cloud = await openProjectWith([dataset('first'), user]);
+    const { plan } = await applySteps(cloud, [dataset('second'), user]);
+    expect(changesOf(plan)).toEqual({ dataset: 'update', topic: 'update' });
+  });
+});
+
+describe('on Yandex Cloud', () => {
+  const site = (input: object) =>
+    ({
+      ...NETWORK,
+      boot: ['compute.disk', { name: 'boot', ...DISK }],
+      vm: [
+        'compute.instance',
+        { name: 'vm', ...MACHINE, boot_disk_dependency: 'boot', nat: true, allow_restart: true, ...input },
+      ],
+      ...edited(only(EVERYTHING, 'zone', 'web'), { web: { data: ['{{ steps.vm.resource.public_addresses[0] }}'] } }),
+    }) as const;
+
+  test("a machine's label or description leaves its DNS record alone, and a restart does not", async () => {
+    const cloud = await openServices(site({}));
+    for (const input of [{ labels: { team: 'blue' } }, { labels: { team: 'red' }, description: 'Shop' }]) {
+      declareServices(cloud, site(input));
+      expect(await changes(cloud)).toEqual({ vm: 'update' });
+      await settled(cloud);
+    }
+    declareServices(cloud, site({ labels: { team: 'green' }, description: 'Shop', memory_gib: 8 }));
+    expect(await changes(cloud)).toEqual({ vm: 'update', web: 'update' });
+    await settled(cloud);
+  });
+});
