@@ -19,7 +19,8 @@ export async function observeAgain(
 ): Promise<StepRun> {
   // Without `interrupted`, a machine that an earlier run left stopped would count as stopped on purpose.
   const { interrupted } = run;
-  const target = await resolveNames(session, { ...run.target, desired, interrupted, readsAlone: true });
+  const again = { desired, interrupted, readsAlone: true, readByPlan: run.live?.resource };
+  const target = await resolveNames(session, { ...run.target, ...again });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;
   now.dependencies = run.dependencies;

@@ -29,6 +29,8 @@ export interface Target {
   readonly interrupted: InterruptedWrite | null;
   /** Read the resource itself: no other step would share a list, or a write is about to rely on the response. */
   readonly readsAlone?: boolean | undefined;
+  /** For the read before a write: the resource as the plan found it. What has not changed needs no second check. */
+  readonly readByPlan?: Json | undefined;
   /**
    * All the declarations that the session will read, in one shared array. With many in one parent, a list is cheaper
    * than single reads.

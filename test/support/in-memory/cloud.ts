@@ -38,7 +38,9 @@ export type Mishap =
   | { readonly kind: 'pending'; readonly operation: string }
   | { readonly kind: 'stale' }
   /** A bug in the provider. */
-  | { readonly kind: 'throw' };
+  | { readonly kind: 'throw' }
+  /** Another bug: the provider sends nothing, and reports success. */
+  | { readonly kind: 'idle'; readonly says: 'done' | 'noop' };
 
 /** Stops a write before it takes effect until the test lets it go on. */
 export interface Gate {

@@ -83,7 +83,7 @@ export class MemoryProvider implements LifecycleProvider {
     if (pending !== null) return this.#poll(operation, pending, hooks);
     const mishap = this.#cloud.takeMishap(urnOf(operation));
     const result = mishap === null ? this.#apply(operation) : this.#meet(operation, mishap, hooks);
-    if (result.kind !== 'noop') hooks.onRequest?.(operation.declaration.address);
+    if (result.kind !== 'noop' && mishap?.kind !== 'idle') hooks.onRequest?.(operation.declaration.address);
     return result;
   }
 
@@ -106,6 +106,8 @@ export class MemoryProvider implements LifecycleProvider {
         return stillRunning(mishap.operation);
       case 'stale':
         return { kind: 'stale', why: diagnostic('STALE', 'its etag is another one by now.') };
+      case 'idle':
+        return { kind: mishap.says, ...this.#shown(operation), warnings: [] };
       case 'throw':
         throw new Error('a bug in the provider');
     }

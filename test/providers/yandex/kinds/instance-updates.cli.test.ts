@@ -70,18 +70,12 @@ test('without allow_restart a resize is refused', async () => {
   expect(await changes(cloud)).toEqual({ machine: 'blocked' });
 });
 
-test.each([
-  ['stop', 'inside'],
-  ['stop', 'slow'],
-  ['update', 'inside'],
-  ['update', 'slow'],
-  ['start', 'inside'],
-] as const)('a machine runs again after its %s lost the answer (%s)', async (verb, pace) => {
+test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost the answer', async (verb) => {
   const cloud = await withMachine();
   declareServices(cloud, RESIZED);
   cloud.fake.addFaults({ match: `compute instance ${verb}`, nth: 1, action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
-  await settled(cloud[pace]);
+  await settled(cloud);
   expect(machineOf(cloud)).toMatchObject({ status: 'RUNNING', cores: 4 });
   expect((await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/action-spec.ts';
 import {
   displayObject,
+  type Json,
   type JsonObject,
   lazily,
   listOf,
@@ -245,7 +246,7 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   const create = pendingCreate ? await readOperation(resource, pendingCreate, reads) : null;
   // Many APIs show a resource while its create is still running, and may yet fail.
   if (create?.isRunning) return ABSENT;
-  const foreign = await inOtherProject(resource, live, reads);
+  const foreign = await inOtherProject(resource, live, reads, target.readByPlan);
   if (foreign !== null) return unreadable(failedRead(foreign), target);
   const whole = await withManagedMembers(resource, live, target, reads);
   if (whole.kind === 'failed') return unreadable(whole, target);
@@ -335,9 +336,12 @@ export async function inOtherProject(
   { rules, project }: Resource,
   { name, body }: Live,
   reads: Reads,
+  readByPlan: Json = null,
 ): Promise<Diagnostic | null> {
-  const live = String(body[rules.naming.context?.project ?? ''] ?? '');
-  if (live === '' || project === '' || live === ((await projectNumber(project, reads)) ?? live)) return null;
+  const numberIn = (fields: Json) => String(objectOf(fields)[rules.naming.context?.project ?? ''] ?? '');
+  const live = numberIn(body);
+  if (live === '' || project === '' || live === numberIn(readByPlan)) return null;
+  if (live === ((await projectNumber(project, reads)) ?? live)) return null;
   const detail = `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`;
   return diagnostic('ALREADY_EXISTS', detail, { hint: advice`Choose ${ANOTHER_NAME}, or correct "project".` });
 }

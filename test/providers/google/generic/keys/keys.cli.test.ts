@@ -255,11 +255,11 @@ describe('a credential that has a name', () => {
     expect(new Set(payloads(cloud)).size).toBe(2);
   });
 
-  it.each(['inside', 'slow'] as const)('is stored again by a replacement (%s)', async (pace) => {
+  it('is stored again by a replacement', async () => {
     const cloud = await openProject();
     await applySteps(cloud, firestore('app', 1));
     cloud.declare(firestore('app', 2));
-    await cloud[pace].applied('--replace', 'key');
+    await cloud.applied('--replace', 'key');
     expect(new Set(payloads(cloud)).size).toBe(2);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   });

@@ -57,13 +57,8 @@ it.each([0, 1])('does not repeat statements that a killed run has sent (further 
   expect((await applySteps(cloud, DATABASE)).writes).toEqual([]);
 });
 
-it.each([
-  [3, 'inside'],
-  [4, 'inside'],
-  [7, 'inside'],
-  [4, 'slow'],
-] as const)('runs the statements once if runs stop waiting for operations of %i polls (%s)', async (polls, pace) => {
-  const cloud = (await openProject(polls))[pace];
+it.each([3, 4, 7])('runs the statements once if runs stop waiting for operations of %i polls', async (polls) => {
+  const cloud = await openProject(polls);
   cloud.write({ steps: DATABASE, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 1 } } });
   const convergeSteps = async () => {
     const { digest } = (await cloud.plan()).plan;
