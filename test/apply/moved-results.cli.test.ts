@@ -127,6 +127,30 @@ describe('the cloud moves a value that the plan took for known', () => {
     expect((await applyMoving('apply --stack base')).report.code).toBe(5);
   });
 
+  test('no key is made if the step that stores it was given the value', async () => {
+    const { stacks, cloud, applyMoving } = await open();
+    const step = (name: string, kind: string, input: object) => ({
+      step: name,
+      action: `google.${kind}.ensure`,
+      input,
+    });
+    const secret = `projects/acme-dev/secrets/for-{{ steps.events.${RETENTION} }}`;
+    const account = 'projects/acme-dev/serviceAccounts/worker@acme-dev.iam.gserviceaccount.com';
+    writeBase(stacks, {}, [
+      source('red'),
+      step('account', 'iam.serviceAccounts', { name: account }),
+      step('key', 'iam.serviceAccounts.keys', { parent: '{{ steps.account.resource.name }}' }),
+      step('secret', 'secretmanager.secrets', {
+        name: 'projects/acme-dev/secrets/for-600s',
+        replication: { automatic: {} },
+      }),
+      step('stored', 'secretmanager.secrets.versions', { secret, data: '{{ steps.key.resource.privateKeyData }}' }),
+    ]);
+    const { report } = await applyMoving('apply --stack base');
+    expect(outcomesOf(report)).toMatchObject({ account: 'changed', key: 'refused', stored: 'blocked' });
+    expect(cloud.writes.filter((one) => /\/keys|addVersion/.test(one))).toEqual([]);
+  });
+
   test('a value that nobody was given may move', async () => {
     const { stacks, applyMoving } = await open();
     writeBase(stacks, { name: '{{ steps.events.resource.name }}' }, [

@@ -20,7 +20,7 @@ export const REFUSALS = {
   STALE: entry(
     'refused',
     'The resource changed since the plan',
-    '`apply` found that the resource has changed since the plan, or that another run is deleting it or taking ownership of it. So `apply` did not touch it.',
+    '`apply` found that the resource has changed since the plan, or that another run is deleting it or taking ownership of it. Or the cloud has changed a result that the step was planned with. So `apply` did not touch the resource.',
   ),
   BLOCKED: entry(
     'refused',

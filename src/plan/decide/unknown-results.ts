@@ -4,6 +4,7 @@
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { elementsOn, isAtOrBelow, isPosition, isRelated, memberAt } from '../../core/value-paths.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import {
   display,
   displayObject,
@@ -45,7 +46,9 @@ export function stableResults({ live, diff, desired, item: { spec } }: DecidedSt
     const mayMove = keys.some(isPosition) && isTouched(path);
     const isAsDeclared = !mayMove && jsonEquals(value, memberAt(declared, keys));
     const isFixed = typeof value !== 'object' && spec.fieldMarks?.isFixed?.(keys) === true;
-    const isKept = () => !hasOlderResults && spec.keepsResult?.({ keys, value, changed, desired, live }) === true;
+    // A read step gives out values that the updated step's result hides, such as a variable that no step declares.
+    const isKept = () =>
+      !hasOlderResults && !holdsHidden(value) && spec.keepsResult?.({ keys, value, changed, desired, live }) === true;
     return isAsDeclared || (!isTouched(path) && (isFixed || isKept())) ? value : undefined;
   };
 }

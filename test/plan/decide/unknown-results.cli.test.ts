@@ -50,6 +50,27 @@ describe('on Google', () => {
     expect(stepAt((await cloud.plan()).plan, 'topic').unknown).toHaveLength(1);
   });
 
+  test.each(['canary', 'canary_Xk29fj3Lq8Zr7Tw1Vb5N'])(
+    'the header %s, which no step declares, waits for its read',
+    async (Tenant) => {
+      const name = `${PROJECT}/locations/europe-west1/jobs/ping`;
+      const httpTarget = { uri: 'https://acme.example/ping' };
+      const job = (description: string) =>
+        google('job', 'cloudscheduler.jobs.ensure', { name, description, schedule: '0 * * * *', httpTarget });
+      const cloud = await openProjectWith([job('first')]);
+      const byHand = { httpTarget: { ...httpTarget, headers: { Tenant } } };
+      await cloud.outOfBand('PATCH', `/v1/${name}?updateMask=httpTarget`, byHand, 'cloudscheduler');
+      const header = '{{ steps.found.resource.httpTarget.headers.Tenant }}';
+      const user = google('user', 'bigquery.datasets.ensure', { name: DATASET, description: header });
+      cloud.declare([job('second'), google('found', 'cloudscheduler.jobs.describe', { name }), user]);
+      cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}outputs:\n  tenant: "${header}"\n`);
+      const { plan, stdout } = await cloud.plan();
+      expect(changesOf(plan)).toEqual({ job: 'update', found: 'read', user: 'create' });
+      expect(stdout).not.toContain('canary');
+      await cloud.applied();
+    },
+  );
+
   test('a value that the update sets waits for it', async () => {
     const user = topic('{{ steps.dataset.resource.description }}');
     const cloud = await openProjectWith([dataset('first'), user]);

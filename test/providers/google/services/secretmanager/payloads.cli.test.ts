@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import { expectExit } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { PROJECT } from '../../../../support/cloud/resources.ts';
+import { Stacks } from '../../../../support/cloud/stacks.ts';
 import { openWatched, service } from '../../../../support/scenes/secrets.ts';
 
 const SECRET = `${PROJECT}/secrets/db`;
@@ -150,6 +152,51 @@ it('gives the payload of a described version, and follows latest', async () => {
     await applyWatched();
     await expectVersionInUse(revision);
   }
+});
+
+/** A database user whose password is a described version of a secret that somebody else has made. */
+async function openReader() {
+  const { cloud } = await open();
+  const byHand = (method: string, path: string, body?: object) =>
+    cloud.outOfBand(method, `/v1/${path}`, body, 'secretmanager');
+  const make = async (password: string) => {
+    await byHand('POST', `${PROJECT}/secrets?secretId=db`, { replication: { automatic: {} } });
+    await byHand('POST', `${SECRET}:addVersion`, { payload: { data: Buffer.from(password).toString('base64') } });
+  };
+  await make('the-first-password');
+  const latest = google('password', 'secretmanager.secrets.versions.describe', { name: `${SECRET}/versions/latest` });
+  cloud.declare([latest, ...steps(1).slice(2, 4)]);
+  await cloud.applied();
+  const recreate = () => byHand('DELETE', SECRET).then(() => make('the-second-password'));
+  /** Applies, and returns the passwords that it has sent. */
+  const sent = async () => {
+    cloud.resetRequests();
+    await cloud.applied();
+    return cloud.emulator.requests.flatMap(({ body }) => Object(body).password ?? []);
+  };
+  return { cloud, recreate, sent };
+}
+
+it('sends the password again after the owner of a described secret has recreated it', async () => {
+  const { recreate, sent } = await openReader();
+  await recreate();
+  expect(await sent()).toEqual(['the-second-password']);
+  expect(await sent()).toEqual([]);
+});
+
+it('sends nothing for the hidden time that 0.16.0 logged of a described version, and logs the time', async () => {
+  const { cloud, recreate, sent } = await openReader();
+  const { digest } = (await cloud.plan()).plan;
+  new Stacks(cloud).rewriteFacts((fact) => {
+    const hidden = Object.keys(fact.memory?.used_versions ?? {}).map((name) => [name, REDACTED]);
+    return hidden.length === 0
+      ? fact
+      : { ...fact, memory: { ...fact.memory, used_versions: Object.fromEntries(hidden) } };
+  });
+  expect(await cloud.plan('--detailed-exitcode')).toMatchObject({ code: 0, plan: { digest } });
+  expect(await sent()).toEqual([]);
+  await recreate();
+  expect(await sent()).toEqual(['the-second-password']);
 });
 
 it.each([
