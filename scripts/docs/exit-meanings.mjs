@@ -11,5 +11,5 @@ export const EXIT_MEANINGS = {
   uncertain: 'The apply is partly done, or the outcome of a request is not known. The report says how to go on.',
   declined: 'You did not answer `yes` when `infra` asked whether to go on.',
   sigint: 'Interrupted by SIGINT.',
-  sigterm: 'Interrupted by SIGTERM.',
+  sigterm: 'Interrupted by SIGTERM or SIGHUP.',
 };

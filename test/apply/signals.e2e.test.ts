@@ -28,6 +28,7 @@ describe('an interrupted apply', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
+    ['SIGHUP', 143],
   ] as const)('%s: requests in flight finish, nothing new starts, exit %i', async (signal, code) => {
     const clock = heldClock();
     const cloud = await openFoundation({ clock });
@@ -67,6 +68,22 @@ describe('an interrupted apply', () => {
     });
     expect(stackLocks(cloud)).toEqual([]);
     await expectConverged(cloud, digest);
+  });
+
+  it('a closed terminal does not give up on requests in flight, however often it signals', async () => {
+    const clock = heldClock();
+    const cloud = await openFoundation({ clock });
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'delay', delayMs: 1 } });
+    const running = cloud.start(['apply', '--confirm', digest, '--parallelism', '1']);
+    await until(() => foldersAsked(cloud) === 1, 'a folder is asked for');
+    await interrupt(running, 'SIGINT');
+    running.child.kill('SIGHUP');
+    clock.release();
+    const { code, stderr } = await running.ended;
+    expect(code, stderr).toBe(130);
+    expect(stderr).not.toContain('Interrupted again');
+    expect(stackLocks(cloud)).toEqual([]);
   });
 
   it('before anything was written: nothing is written', async () => {

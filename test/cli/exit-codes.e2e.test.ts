@@ -12,7 +12,7 @@ import { heldClock, interrupt } from '../support/time-limits.ts';
 const SHARED = folder('shared', { parent: ORG, display_name: '00-shared' });
 const hasPython = spawnSync('python3', ['-c', 'import pty']).status === 0;
 
-/** Runs its arguments on a terminal, types stdin into it, and exits with their code. */
+/** Runs its arguments on a terminal, types its first one into it, and exits with their code. The answer `close` closes it. */
 const PTY = `
 import os, pty, sys
 pid, fd = pty.fork()
@@ -29,6 +29,9 @@ while True:
         break
     said += data
     if not answered and b'Only "yes"' in said:
+        if sys.argv[1] == 'close':
+            os.close(fd)
+            break
         os.write(fd, sys.argv[1].encode() + b'\\n')
         answered = True
 sys.stdout.buffer.write(said)
@@ -264,6 +267,8 @@ it.runIf(hasPython)('8: the user said no; yes applies exactly what was shown', a
   expect(cloud.writes).toEqual([]);
   // Only "yes" is yes.
   expect((await onTerminal('y')).code).toBe(8);
+  // A closed terminal is no answer either, and no crash.
+  expect([8, 143]).toContain((await onTerminal('close')).code);
   const yes = await onTerminal('yes');
   expect([yes.code, yes.said]).toEqual([0, expect.stringContaining('00-shared')]);
   expect(cloud.writes).toEqual(['POST /v3/folders']);

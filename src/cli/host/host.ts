@@ -20,7 +20,7 @@ export interface Host extends System {
   readonly areStreamsMerged?: boolean;
   /** Asks on stderr and reads one line of stdin; null when stdin ends or the question is aborted. */
   ask(question: string, signal: AbortSignal): Promise<string | null>;
-  /** Calls back on each SIGINT and SIGTERM until the returned function is called. */
+  /** Calls back on each SIGINT and SIGTERM until the returned function is called. SIGHUP counts as a first SIGTERM. */
   onSignal(listener: (signal: SignalName) => void): () => void;
   /** Exits at once, without flushing. */
   quit(code: number): void;

@@ -1,4 +1,4 @@
-import { fstatSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, writeSync } from 'node:fs';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { SignalName } from '../../library/exit-codes.ts';
 import { debugLeak, processSystem } from '../../library/system/system.ts';
@@ -48,6 +48,7 @@ function openStream(fd: 1 | 2): ProcessStream {
   let errorCode: string | null = null;
   const fail = (error: unknown): void => {
     errorCode = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+    if (errorCode === 'EIO') giveUpTerminal();
   };
   // Only a terminal needs Node's streams, which take milliseconds to load.
   const name = fd === 1 ? 'stdout' : 'stderr';
@@ -101,6 +102,15 @@ function isDevice(fd: number): boolean {
   }
 }
 
+/** At its exit Node restores the terminal's settings, and crashes if the terminal is gone. It skips a closed stream. */
+function giveUpTerminal(): void {
+  if (!process.listeners('exit').includes(closeDevices)) process.on('exit', closeDevices);
+}
+
+function closeDevices(): void {
+  for (const fd of [0, 1, 2].filter(isDevice)) closeSync(fd);
+}
+
 /** The bytes of a large report, all at once, would be the peak of the run's memory. */
 function writeText(fd: number, text: string): void {
   const piece = Buffer.allocUnsafe(Math.min(3 * text.length, PIECE_BYTES));
@@ -145,7 +155,20 @@ async function ask(question: string, signal: AbortSignal): Promise<string | null
 }
 
 function onSignal(listener: (signal: SignalName) => void): () => void {
-  const handlers = SIGNALS.map((name) => ({ name, handler: () => listener(name) }));
+  let hasSignalled = false;
+  const pass = (name: SignalName): void => {
+    hasSignalled = true;
+    listener(name);
+  };
+  // A closed terminal sends SIGHUP more than once, and may follow a Ctrl-C. Nobody means that as "give up".
+  const hangUp = (): void => {
+    giveUpTerminal();
+    if (!hasSignalled) pass('SIGTERM');
+  };
+  const handlers = [
+    ...SIGNALS.map((name) => ({ name, handler: () => pass(name) })),
+    { name: 'SIGHUP', handler: hangUp },
+  ];
   for (const { name, handler } of handlers) process.on(name, handler);
   return () => {
     for (const { name, handler } of handlers) process.off(name, handler);
