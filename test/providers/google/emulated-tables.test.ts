@@ -110,7 +110,8 @@ class Rehearsal {
     const declare = (fields: JsonObject) =>
       new Resource(collection, { ...locator, ...FIELDS[collection.kind], ...fields });
     const resource = declare(key === '' ? {} : { [key]: 'first' });
-    const answer = create && this.#write(resource, createWrite(resource), { name: resource.name, body: {} });
+    const hasCreate = create ?? collection.rules.create.setUp;
+    const answer = hasCreate && this.#write(resource, createWrite(resource), { name: resource.name, body: {} });
     const live = await this.#read(resource, resource.name === '' ? resource.nameOf(answer ?? {}) : null);
     if (live === null) throw new Error('it is not found');
     this.#made.set(pattern, { resource, live });

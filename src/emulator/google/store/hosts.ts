@@ -15,7 +15,8 @@ import { withAudience } from './services/cloudscheduler.ts';
 import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
 import { DNS } from './services/dns.ts';
-import { FIRESTORE_FIELD } from './services/firestore.ts';
+import { FIREBASE, IDENTITY_PLATFORM } from './services/firebase.ts';
+import { FIRESTORE_FIELD, serveDocument } from './services/firestore.ts';
 import { CONNECTORS, FILE_SERVERS } from './services/grow-only.ts';
 import { IAP } from './services/iap.ts';
 import { answeringOnce, IAM_KEYS } from './services/keys.ts';
@@ -221,6 +222,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   firestore: {
     ...LONG,
+    intercept: serveDocument,
     collections: {
       fields: FIRESTORE_FIELD,
       indexes: { operations: 'c' },
@@ -322,11 +324,12 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   dialogflow: { givenParents: ['sessions'] },
   dlp: { collections: { storedInfoTypes: idIn('storedInfoTypeId') } },
-  firebase: { items: 'apps', collections: { sha: { items: 'certificates' } } },
+  firebase: FIREBASE,
   firebaseappcheck: { givenParents: ['apps', 'services'] },
   firebasehosting: { givenParents: ['sites'] },
   gkehub: { ...LONG, collections: { fleets: { id: () => 'default' } } },
   iap: IAP,
+  identitytoolkit: IDENTITY_PLATFORM,
   managedidentities: { ...LONG, collections: { domains: { id: (_, { query }) => query['domainName'] } } },
   memorystore: VALKEY,
   ml: idIn('jobId'),
@@ -364,7 +367,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     `advisorynotifications agentidentity apigeeregistry assuredworkloads auditmanager batch
      cloudcontrolspartner clouderrorreporting containeranalysis contentwarehouse datacatalog dataflow
      datalineage datapipelines datastore deploymentmanager documentai domains firebaseappdistribution firebasedatabase
-     firebaseml firebaserules ftp healthcare identitytoolkit jobs modelarmor policysimulator recommender
+     firebaseml firebaserules ftp healthcare jobs modelarmor policysimulator recommender
      resourcesettings runtimeconfig saasservicemgmt securitycenter sourcerepo storagetransfer transcoder translate
      websecurityscanner`,
     {},

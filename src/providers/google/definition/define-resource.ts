@@ -321,6 +321,8 @@ export interface Refusal {
 export interface RetryBudget {
   /** If a recent change explains the refusal, pauses and returns true: the request is worth sending again. */
   outlasts(failure: ApiFailure, request: Pick<ApiRequest, 'service' | 'path'> & { isRead?: boolean }): Promise<boolean>;
+  /** After `outlasts` has returned false: the step's error if only an interruption ended the wait. Otherwise null. */
+  interruptionOf(failure: ApiFailure): Diagnostic | null;
   /** Pauses, and tells the user why. False if the budget, or `limitMs` of it, is used up. */
   pause(reason: string, limitMs?: number): Promise<boolean>;
 }

@@ -12,6 +12,7 @@ import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { BOOKKEEPING, type Default, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { completedFields, referenceAt } from '../generic/model/references.ts';
+import { withoutCreateNote } from '../generic/write/kinds-without-create.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
@@ -193,6 +194,7 @@ function explainGeneric(
   const name = ['google', api.name, ...path].join('.');
   if (path.length > 0)
     return { name, facts: {}, fields: [memberRow(holder, path.at(-1) ?? ''), ...fields], ...NO_EXAMPLE };
+  const allNotes = [notes ?? [], withoutCreateNote(collection) ?? []].flat();
   const inUse = collections.filter((one) => one.version === collection.version);
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),
@@ -205,7 +207,7 @@ function explainGeneric(
         ? (api.rules.naming.foundBy ??
           api.rules.naming.uniqueBy ?? ['displayName, shortName, title or email, else all declared fields'])
         : [],
-    ...(notes === undefined ? {} : { notes: [notes] }),
+    ...(allNotes.length === 0 ? {} : { notes: allNotes }),
     version: [collection.version],
     other_versions: api.versions.filter((other) => other !== collection.version),
     options: inUse.flatMap((one) => [...optionsOf(one).keys()]).sort(),

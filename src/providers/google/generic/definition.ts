@@ -280,10 +280,10 @@ function placesOf(resource: Resource | null): Record<string, string> {
 }
 
 /** The log may have a container under either form of its name, so both are listed. */
-function containersOf({ parent, owner, collection }: Resource): string[] {
+function containersOf({ parent, owner, collection, extendedProject }: Resource): string[] {
   const segments = (relativeName(owner) || parent).split('/');
   const above = segments.slice(1).map((_, index) => segments.slice(0, index + 2).join('/'));
-  const project = projectOf(above[0] ?? '');
+  const project = projectOf(above[0] ?? '') || extendedProject;
   const names = above.reverse().flatMap((name) => nameForms(collection.service, name));
   return [...names, ...(project === '' ? [] : [projectUrn(project)])];
 }

@@ -111,7 +111,8 @@ function methodPermission(write: PlannedWrite, resource: Resource, request: ApiR
   const { service, own = {} } = collection;
   const words = collectionsIn(collection.pattern);
   const method = Object.keys(own).find((suffix) => request.path.endsWith(suffix));
-  const isCreate = write.change === 'create' && !isSingleton && method === undefined && request.method !== 'PATCH';
+  const hasCreate = !isSingleton || rules.create.setUp !== undefined;
+  const isCreate = write.change === 'create' && hasCreate && method === undefined && request.method !== 'PATCH';
   const isUnbinding = rules.deletion.unbinds !== undefined && request.method === 'PATCH';
   const ofChange = write.change === 'delete' && !isUnbinding ? 'delete' : isCreate ? 'create' : 'update';
   // The update of a key creates and deletes keys.

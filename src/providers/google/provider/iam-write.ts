@@ -3,6 +3,7 @@ import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, isError } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
+import { interruptedWait } from '../../kit/interrupted-wait.ts';
 import type { WriteOperation } from '../../write-records.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -26,7 +27,7 @@ import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
 import { whyNotToSend } from '../write-kit/rereading.ts';
 import { done, failed, noop, notSent, type Results, uncertain } from '../write-kit/results.ts';
-import { type Batch, backOff, retryingReads, sendOnce } from '../write-kit/send.ts';
+import { type Batch, backOff, lastRefusal, retryingReads, sendOnce } from '../write-kit/send.ts';
 
 /** Attempts at a policy that others keep changing. */
 const MAX_ROUNDS = 8;
@@ -197,9 +198,10 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   const request = policyWrite(resource, next, fields);
   // A policy that was never set has no etag, so a write could overwrite somebody else's first grant.
   const renew = textAt(policy, 'etag') === '' ? () => whileUnset(progress, request) : undefined;
-  const sent = await sendOnce(writing, batchOf(entries), request, { renew });
+  const tried = await sendOnce(writing, batchOf(entries), request, { renew });
   // After a wait, the next round reads the policy again.
-  if (sent.kind === 'refused' && (await writing.retryBudget.outlasts(sent.failure, request))) return;
+  if (tried.kind === 'refused' && (await writing.retryBudget.outlasts(tried.failure, request))) return;
+  const sent = tried.kind === 'refused' ? lastRefusal(writing, tried.failure) : tried;
   if (sent.kind === 'refused') return afterRefusal(progress, policy, sent.failure);
   if (sent.kind === 'unsent' || sent.kind === 'pending') return giveUp(progress, sent.why);
   progress.sent = true;
@@ -225,6 +227,8 @@ async function afterConflict(progress: Progress, cause: string): Promise<void> {
   const { resource, writing } = progress;
   progress.conflicts += 1;
   if (progress.conflicts < MAX_ROUNDS && !writing.hooks.signal.aborted) return backOff(writing, progress.conflicts);
+  const interruption = progress.conflicts < MAX_ROUNDS ? interruptedWait(writing.hooks, { detail: cause }) : null;
+  if (interruption !== null) return giveUp(progress, interruption);
   const detail = `The policy of ${resource} was changed by someone else in each of ${progress.conflicts} attempts: ${cause}`;
   const hint = 'Find out what else writes this policy, then run again.';
   giveUp(progress, diagnostic('CONFLICT', detail, { retryable: true, hint }));

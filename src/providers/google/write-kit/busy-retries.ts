@@ -1,3 +1,4 @@
+import { interruptedWait } from '../../kit/interrupted-wait.ts';
 import type { WriteOperation } from '../../write-records.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
@@ -64,7 +65,8 @@ export class BusyWait {
     this.#report();
     const pause = Math.max(SHORTEST_PAUSE_MS, sent.failure.retryDelayMs, pauseBefore(this.#pauses, poll, timing));
     await sleep(this.#writing, Math.min(left, pause));
-    return hooks.signal.aborted || hooks.stop?.aborted === true ? stillBusy(sent.failure) : null;
+    const why = interruptedWait(hooks, sent.failure.diagnostic);
+    return why && { kind: 'unsent', why };
   }
 
   #report(): void {
@@ -109,7 +111,8 @@ export async function sendPastCollisions(
     const sent = await sendWhenFree(writing, operation, next, how);
     if (sent.kind !== 'refused' || !isCollision(sent.failure) || attempt >= MAX_COLLISIONS) return sent;
     await backOff(writing, attempt);
-    if (writing.hooks.stop?.aborted === true) return sent;
+    const why = interruptedWait(writing.hooks, sent.failure.diagnostic);
+    if (why !== null) return { kind: 'unsent', why };
     const renewed = (await how.renew?.()) ?? next;
     if ('code' in renewed) return { kind: 'unsent', why: renewed };
     next = renewed;

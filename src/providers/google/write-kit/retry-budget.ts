@@ -1,5 +1,7 @@
 import { type BackoffCurve, steadyBackoff } from '../../../core/backoff.ts';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { displayObject, textAt } from '../../../core/values/value.ts';
+import { interruptedWait } from '../../kit/interrupted-wait.ts';
 import { whileIdle } from '../../kit/release-slot.ts';
 import type { RecentChange, WaitingStep } from '../../write-records.ts';
 import type { RetryBudget, Writing } from '../definition/define-resource.ts';
@@ -29,6 +31,8 @@ export class StepRetryBudget implements RetryBudget {
   #pauses = 0;
   #reads: Reads | undefined;
   #told = { reason: '', at: 0 };
+  /** The refusals that were expected to pass. */
+  readonly #awaited = new WeakSet<ApiFailure>();
 
   /** `steps` share a request, and are in `project`. */
   constructor(steps: readonly WaitingStep[], project: string, surroundings: Surroundings) {
@@ -42,9 +46,14 @@ export class StepRetryBudget implements RetryBudget {
     const { code } = failure.diagnostic;
     if (code === 'IN_USE' && first?.goesWithContainer === true) return false;
     const late = await this.#lateChange(failure, request);
-    if (late !== null) return await this.#pause(`${late.words} to take effect (${code})`, late.takesMs);
     const cause = first?.reportsAtOnce === true ? null : passingCause(failure);
+    if (late !== null || cause !== null) this.#awaited.add(failure);
+    if (late !== null) return await this.#pause(`${late.words} to take effect (${code})`, late.takesMs);
     return cause !== null && (await this.pause(`${cause} (${code})`, SHORT_BUDGET_MS));
+  }
+
+  interruptionOf(failure: ApiFailure): Diagnostic | null {
+    return this.#awaited.has(failure) ? interruptedWait(this.#surroundings.hooks, failure.diagnostic) : null;
   }
 
   async #lateChange(failure: ApiFailure, request: AskedRequest): Promise<LateChange | null> {
@@ -112,8 +121,10 @@ export function retryingReader(client: GoogleClient, retryBudget: RetryBudget): 
     call: async (call) => {
       for (;;) {
         const answer = await client.call(call);
-        if (answer.kind !== 'refused' || !(await retryBudget.outlasts(answer.failure, { ...call, isRead: true })))
-          return answer;
+        if (answer.kind !== 'refused') return answer;
+        if (await retryBudget.outlasts(answer.failure, { ...call, isRead: true })) continue;
+        const interruption = retryBudget.interruptionOf(answer.failure);
+        return interruption === null ? answer : { kind: 'unsent', diagnostic: interruption };
       }
     },
     close: () => client.close(),

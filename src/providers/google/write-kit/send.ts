@@ -8,8 +8,8 @@ import type { Writing } from '../definition/define-resource.ts';
 import { isPolicyWrite } from '../iam/requests.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
 import { LOOKS_MS, looksWithin } from '../read-kit/observations.ts';
-import type { ApiCall, ApiRequest, Repeatability } from '../transport/client.ts';
-import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
+import type { ApiCall, ApiFailure, ApiRequest, Repeatability } from '../transport/client.ts';
+import { awaitOperation, type Polling, resumeOperation, type Sent, type Unfinished } from '../transport/operations.ts';
 import type { Timing } from '../transport/timing.ts';
 import { retryingReader } from './retry-budget.ts';
 
@@ -24,9 +24,16 @@ export type SendOptions = Partial<Pick<ApiCall, 'repeatability' | 'renew'>> & Pi
 /** `sendOnce`, repeated while a recent change explains the refusal. A request that depends on a read needs `renew`. */
 export async function send(writing: Writing, batch: Batch, request: ApiRequest, how: SendOptions = {}): Promise<Sent> {
   const sent = await sendOnce(writing, batch, request, how);
-  if (sent.kind !== 'refused' || !(await writing.retryBudget.outlasts(sent.failure, request))) return sent;
+  if (sent.kind !== 'refused') return sent;
+  if (!(await writing.retryBudget.outlasts(sent.failure, request))) return lastRefusal(writing, sent.failure);
   const renewed = (await how.renew?.()) ?? request;
   return 'code' in renewed ? { kind: 'unsent', why: renewed } : send(writing, batch, renewed, how);
+}
+
+/** The result of a refused request that is not sent again: the refusal, unless an interruption cut its retries short. */
+export function lastRefusal({ retryBudget }: Writing, failure: ApiFailure): Unfinished {
+  const why = retryBudget.interruptionOf(failure);
+  return why === null ? { kind: 'refused', failure } : { kind: 'unsent', why };
 }
 
 /** Sends one request, and polls its operation within the steps' limits. */

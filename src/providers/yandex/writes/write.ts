@@ -20,6 +20,7 @@ import {
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
+import { interruptedWait } from '../../kit/interrupted-wait.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target } from '../../read-records.ts';
 import type { WriteHooks, WriteOperation, WriteResult } from '../../write-records.ts';
@@ -312,7 +313,12 @@ export class YcWrite {
     };
     const { live, busy } = await pollUntil(this.#pauses.waiting(), look, (seen) => seen.busy === null);
     if (busy === null) return live;
-    throw failure('STALE', `${busy}, and takes one operation at a time.`, 'Apply again when that has ended.');
+    const detail = `${busy}, and takes one operation at a time.`;
+    // An update that has begun ends as partly done.
+    const interruption = this.#hasSent || this.isResumed ? null : interruptedWait(this.#hooks, { detail });
+    throw interruption
+      ? new DiagnosticError([interruption])
+      : failure('STALE', detail, 'Apply again when that has ended.');
   }
 
   /** Whether the resource was busy, or an operation was awaited. */

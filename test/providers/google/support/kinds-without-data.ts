@@ -207,6 +207,7 @@ export const WITHOUT_DATA: Readonly<Record<string, string>> = {
     edgecontainer: vpnConnections
     essentialcontacts: contacts
     eventarc: channelConnections channels enrollments googleApiSources messageBuses pipelines triggers
+    firebase: androidApps.sha
     firebaseapphosting: backends.domains
     firebasedataconnect: services services.connectors services.postgrest services.schemas
     firebasehosting: sites.channels sites.customDomains sites.domains sites.versions

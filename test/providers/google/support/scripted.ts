@@ -52,7 +52,7 @@ export function scriptedWriting(script: Script) {
     client,
     timing,
     quotaProject: null,
-    retryBudget: { outlasts: async () => false, pause: async () => false },
+    retryBudget: { outlasts: async () => false, interruptionOf: () => null, pause: async () => false },
     hooks: {
       signal: new AbortController().signal,
       stop: stop.signal,

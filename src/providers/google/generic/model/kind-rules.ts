@@ -372,6 +372,10 @@ export interface BackLink {
 
 /** The fields that a create accepts, and the reads that a bulk create may skip. If in doubt, let a kind skip none. */
 interface CreateRules {
+  /** For a kind without a create: the call that brings its resource about. It takes no fields, so an update follows. */
+  readonly setUp?: Method;
+  /** For such a kind: how its resource comes about, if `explain` can say more than for any other. */
+  readonly note?: string;
   /** Why Google would refuse to create the declared resource. Not checked for a resource that exists. */
   readonly refusal?: (fields: JsonObject, name: string) => ForeseenRefusal | null;
   /** Like `refusal`, but the plan only warns. */

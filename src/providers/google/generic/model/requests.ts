@@ -141,6 +141,7 @@ export function filtered(values: JsonObject, schema: Field, keep: (value: Json, 
 
 /** The paths of the declared fields that a create does not take, and that an update sets after it. */
 export function setAfterCreate({ collection, fields, schema, rules }: Resource): string[] {
+  if (rules.create.setUp !== undefined) return Object.keys(fields);
   const { create, api, type = '' } = collection;
   const taken = api.types[create?.wrapper === undefined ? (create?.request ?? type) : type] ?? {};
   // The create accepts some declared fields although they are marked as output only.
@@ -157,6 +158,8 @@ export function sentInCreate(resource: Resource): JsonObject {
 
 export function createWrite(resource: Resource): ApiWrite {
   const { collection, rules, schema, name } = resource;
+  const setUp = rules.create.setUp && ownWrite(resource, rules.create.setUp, () => ({ body: {} }));
+  if (setUp) return setUp;
   const method = collection.create ?? {};
   const later = setAfterCreate(resource);
   const isSent = (value: Json, { type, path }: Field) =>

@@ -115,9 +115,15 @@ export class Resource {
   }
 
   get project(): string {
-    return projectOf(this.collectionName) || projectOf(this.owner);
+    return projectOf(this.collectionName) || projectOf(this.owner) || this.extendedProject;
   }
 
+  /** The project that the resource adds a product to, and whose name it shares, as Firebase does. Otherwise ''. */
+  get extendedProject(): string {
+    return this.collection.pattern === 'projects/*' && this.isSingleton ? projectOf(this.name) : '';
+  }
+
+  /** Whether Google has no usual create for the resource. It mostly comes with its parent, and an update sets it. */
   get isSingleton(): boolean {
     const { create, update } = this.collection;
     return this.rules.naming.singleton?.(this.name) ?? (create === undefined && update !== undefined);

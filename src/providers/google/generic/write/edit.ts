@@ -68,6 +68,13 @@ export function editOfFields(resource: Resource, paths: readonly string[]): Edit
   return editOfValues(resource, scope, declaredValues(resource));
 }
 
+/** Sets every declared field of a resource that gets no create request. An empty value counts, and `null` does not. */
+export function editOfDeclared(resource: Resource): Edit {
+  const { fields } = resource;
+  const keys = Object.keys(fields).filter((key) => fields[key] !== null);
+  return editOfFields(resource, keys);
+}
+
 /** The part of an edit that concerns some of its paths. Values are limited by their top-level field. */
 export function narrowed(edit: Edit, paths: Edit['paths']): Edit {
   const keys = topLevelKeys({ paths });

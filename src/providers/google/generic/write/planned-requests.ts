@@ -18,7 +18,7 @@ import {
   writesAround,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
-import { editOfFields, editToShow, logicalEdit } from './edit.ts';
+import { editOfDeclared, editOfFields, editToShow, logicalEdit } from './edit.ts';
 import { addedMembers, addedOptions, withoutAdditions } from './request-additions.ts';
 import { updateWrites } from './update-requests.ts';
 
@@ -31,9 +31,10 @@ function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeo
     const updates = updateWrites(resource, editOf(resource, mergeBehind(observation)));
     return [before, ...updates, after].filter((write) => write !== null);
   }
-  const { fields, isSingleton } = resource;
+  const { fields, isSingleton, rules } = resource;
   const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));
-  if (isSingleton || isBuiltInPart) return setting(Object.keys(fields).filter((key) => fields[key] !== null));
+  const setUp = rules.create.setUp === undefined ? [] : [createWrite(resource)];
+  if (isSingleton || isBuiltInPart) return [...setUp, ...updateWrites(resource, editOfDeclared(resource))];
   const later = setAfterCreate(resource).filter((path) => valueAt(fields, path));
   return [createWrite(resource), followUpWrite(resource) ?? [], setting(later)].flat();
 }

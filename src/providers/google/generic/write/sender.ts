@@ -2,6 +2,7 @@ import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
 import { holdsHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { sha256Hex } from '../../../../core/values/value.ts';
+import { interruptedWait } from '../../../kit/interrupted-wait.ts';
 import type { WriteOperation } from '../../../write-records.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest, Renew } from '../../transport/client.ts';
@@ -9,7 +10,7 @@ import type { OperationReader, Sent } from '../../transport/operations.ts';
 import { isCollision } from '../../transport/retry.ts';
 import { BusyWait, MAX_COLLISIONS } from '../../write-kit/busy-retries.ts';
 import { isOperationPath, operationReader } from '../../write-kit/operation-reader.ts';
-import { backOff, resume, sendOnce } from '../../write-kit/send.ts';
+import { backOff, lastRefusal, resume, sendOnce } from '../../write-kit/send.ts';
 import { type ApiWrite, getRequest, type Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 
@@ -58,23 +59,27 @@ export class Sender {
       if (answer.kind !== 'refused') return answer;
       this.#refusals += 1;
       if (this.#noteFailure(answer.failure) && isCreate && (await this.#rereads.isLeftBehind())) return answer;
-      const sent = await busy.after(answer);
-      const mayPass = sent === null || (await this.#outlasts(answer.failure, write.build(live), isCreate, attempt));
-      if (!mayPass) return sent;
+      const afterBusy = await busy.after(answer);
+      const ended =
+        afterBusy === answer ? await this.#wait(answer.failure, write.build(live), isCreate, attempt) : afterBusy;
+      if (ended !== null) return ended;
       const renewed = await renew();
       if ('code' in renewed) return { kind: 'unsent', why: renewed };
     }
   }
 
-  /** If the request is worth sending again, pauses and returns true. */
-  async #outlasts(failure: ApiFailure, request: ApiRequest, isCreate: boolean, attempt: number): Promise<boolean> {
+  /** Null, after a pause, if the request is worth sending again. Otherwise its result. */
+  async #wait(failure: ApiFailure, request: ApiRequest, isCreate: boolean, attempt: number): Promise<Sent | null> {
+    const writing = this.#writing;
     // A conflict on a create can't mean a stale etag, and the transport does not retry failed operations.
     const isCrowded =
       (isCreate && isCollision(failure)) || (failure.isOfOperation && failure.diagnostic.code === 'THROTTLED');
-    if (!isCrowded) return await this.#writing.retryBudget.outlasts(failure, request);
-    if (attempt + 1 >= MAX_COLLISIONS) return false;
-    await backOff(this.#writing, attempt + 1);
-    return this.#writing.hooks.stop?.aborted !== true;
+    if (!isCrowded)
+      return (await writing.retryBudget.outlasts(failure, request)) ? null : lastRefusal(writing, failure);
+    if (attempt + 1 >= MAX_COLLISIONS) return { kind: 'refused', failure };
+    await backOff(writing, attempt + 1);
+    const why = interruptedWait(writing.hooks, failure.diagnostic);
+    return why && { kind: 'unsent', why };
   }
 
   /** Whether an operation failed that may have changed the resource. */

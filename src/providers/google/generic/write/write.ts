@@ -16,7 +16,7 @@ import { lastId } from '../../tables/names.ts';
 import type { Unfinished } from '../../transport/operations.ts';
 import { scrubRefusal } from '../../transport/scrub-error-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../write-kit/results.ts';
-import { backOff, longestWaitSecs, SHORT_LOOKS_MS } from '../../write-kit/send.ts';
+import { backOff, lastRefusal, longestWaitSecs, SHORT_LOOKS_MS } from '../../write-kit/send.ts';
 import { type OpenSecrets, openSecrets } from '../../write-kit/unwrap-secrets.ts';
 import { answeredMark, hasOtherLabels, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbind-policies.ts';
@@ -27,6 +27,7 @@ import {
   deleteWrite,
   followUpWrite,
   generationOf,
+  getRequest,
   type Live,
   ownWrite,
   sentInCreate,
@@ -44,7 +45,8 @@ import {
   isSomebodyElses,
   mayBeNamesake,
 } from './create-verdicts.ts';
-import { editToSend } from './edit.ts';
+import { editOfDeclared, editToSend } from './edit.ts';
+import { NOT_THERE_YET, whyStillAbsent } from './kinds-without-create.ts';
 import { type Found, LiveReader, type Read } from './live-reader.ts';
 import { Sender } from './sender.ts';
 import { updateWrites } from './update-requests.ts';
@@ -193,7 +195,8 @@ class Writer {
   async #create(): Promise<WriteResult> {
     const resource = this.#resource;
     const { freshDependencies, isBuiltInPart = false } = this.#operation;
-    const comesWithParent = resource.isSingleton || isBuiltInPart;
+    const lacksCreate = resource.isSingleton && resource.rules.create.setUp === undefined;
+    const comesWithParent = lacksCreate || isBuiltInPart;
     // A create was perhaps planned without a read, and Google seldom refuses a duplicate of a resource that it names.
     const isNamedByGoogle = resource.name === '';
     const mayExist = isNamedByGoogle && freshDependencies;
@@ -201,6 +204,7 @@ class Writer {
       this.#wasAbsentInSharedList = (await this.#operation.wasJustAbsent?.()) === true;
     const readsFirst =
       comesWithParent ||
+      resource.isSingleton ||
       resource.rules.naming.part !== undefined ||
       resource.rules.naming.createOverwrites === true ||
       canRestore(resource) ||
@@ -210,8 +214,22 @@ class Writer {
     if (read?.kind === 'found') return cameAsDeclared(read.seen) ?? this.#update(read);
     if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
     const blank = { name: this.#reader.name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
-    if (resource.isSingleton) return this.#update(await this.#reader.compare(blank));
+    if (lacksCreate) return this.#setAbsent(blank);
     return read?.kind === 'deleted' ? this.#restore(read.live) : this.#sendCreate(blank);
+  }
+
+  /** A kind without a create gets its update, which may bring it about. With nothing to send, it can only appear. */
+  async #setAbsent(blank: Live): Promise<WriteResult> {
+    const resource = this.#resource;
+    if (updateWrites(resource, editOfDeclared(resource)).length > 0)
+      return this.#update(await this.#reader.compare(blank), { isAbsent: true });
+    const { retryBudget } = this.#writing;
+    while (await retryBudget.outlasts(NOT_THERE_YET, getRequest(resource, blank.name))) {
+      const read = await this.#reader.read(true);
+      if (read.kind === 'found') return cameAsDeclared(read.seen) ?? this.#update(read);
+      if (read.kind === 'failed') return failed(this.#operation, read.why);
+    }
+    return failed(this.#operation, retryBudget.interruptionOf(NOT_THERE_YET) ?? whyStillAbsent(resource));
   }
 
   /** Retries a create only after a read has shown that the attempt without a response created nothing. */
@@ -255,7 +273,8 @@ class Writer {
     const left = await this.#reader.read();
     const request = createWrite(this.#resource).build({ name: this.#reader.name, body: {} });
     const isRepairable = left.kind === 'found' && failureOf(left.seen)?.isRepairable === true;
-    if (!isRepairable || !(await this.#writing.retryBudget.outlasts(sent.failure, request))) return this.#ended(sent);
+    if (!isRepairable || !(await this.#writing.retryBudget.outlasts(sent.failure, request)))
+      return this.#ended(lastRefusal(this.#writing, sent.failure));
     const now = await this.#reader.read();
     return now.kind === 'found' ? this.#update(now, { repairs: true }) : this.#ended(sent);
   }
@@ -362,16 +381,18 @@ class Writer {
 
   /**
    * Sends the differing fields and reads. If a field is still missing, it is sent again while `rounds` last. `repairs`:
-   * a failed resource gets one update even if no field differs.
+   * a failed resource gets one update even if no field differs. `isAbsent`: `first` only stands in for a resource, so
+   * every declared field is sent.
    */
-  async #update(first: Found, { rounds = 2, repairs = false } = {}): Promise<WriteResult> {
+  async #update(first: Found, { rounds = 2, repairs = false, isAbsent = false } = {}): Promise<WriteResult> {
     let read = first;
     const awaitsRepair = (round: number) => repairs && round === 0 && failureOf(read.seen) !== undefined;
-    for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round); ) {
-      const [blocker] = read.seen.change.refusals;
+    const isBlank = () => isAbsent && read === first;
+    for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round) || isBlank(); ) {
+      const [blocker] = isBlank() ? [] : read.seen.change.refusals;
       if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
       if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(read.seen));
-      const sent = await this.#sendUpdates(read);
+      const sent = await this.#sendUpdates(read, isBlank());
       const isOvertaken = sent?.kind === 'refused' && isConflict(sent.failure);
       const next = isOvertaken ? await this.#afterConflict(read, sent, tries) : await this.#confirm(read, sent);
       if (next.kind !== 'found') return next;
@@ -424,10 +445,12 @@ class Writer {
   }
 
   /** Returns null if all updates succeeded. Each write changes the etag, so the next one needs a new read. */
-  async #sendUpdates(first: Found): Promise<Unfinished | null> {
+  async #sendUpdates(first: Found, isAbsent: boolean): Promise<Unfinished | null> {
     const { fields } = this.#toSend;
     const secretAt = (keys: Keys) => memberAt(fields, keys);
-    const edit = editToSend(this.#resource, mergeBehind(first.seen), secretAt);
+    const edit = isAbsent
+      ? editOfDeclared(this.#toSend)
+      : editToSend(this.#resource, mergeBehind(first.seen), secretAt);
     const written: string[] = [];
     for (const [index, write] of updateWrites(this.#resource, edit).entries()) {
       const read = index === 0 ? first : await this.#reader.read();

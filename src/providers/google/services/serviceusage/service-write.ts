@@ -1,7 +1,8 @@
-import { diagnostic } from '../../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
 import { type Json, listAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { interruptedWait } from '../../../kit/interrupted-wait.ts';
 import type { WriteOperation } from '../../../write-records.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { projectUrn, segment } from '../../names.ts';
@@ -78,20 +79,32 @@ export class ServiceWrite {
   async #waitForRefused(): Promise<Batch> {
     const { retryBudget } = this.#writing;
     const hasFault = [...this.#refusals.values()].some(({ message }) => ACTIVATION_FAULT.text.test(message));
-    if (hasFault && (await retryBudget.pause("Google's internal error to pass", ACTIVATION_FAULT.limitMs)))
-      return [...this.#refusals.keys()];
+    const all = [...this.#refusals.keys()];
+    if (hasFault && (await this.#pause(all, "Google's internal error to pass", ACTIVATION_FAULT.limitMs))) return all;
     // Once the project has accepted a service, it is ready, and only its billing link may lag.
     const isReady = [...this.#results.values()].some(({ kind }) => kind === 'done');
     const refused = [...this.#refusals].filter(([, { diagnostic }]) => !isReady || NO_BILLING.has(diagnostic.code));
     const again = refused.map(([operation]) => operation);
     for (const failure of new Set(refused.map(([, failure]) => failure)))
       if (await retryBudget.outlasts(failure, this.#request('', {}))) return again;
+    for (const [operation, failure] of refused) this.#noteInterruption(operation, retryBudget.interruptionOf(failure));
     const areUnknown = refused.length > 0 && again.every((one) => this.#failureCode(one) === 'SERVICE_NOT_FOUND');
     const limitMs = again.length === 1 ? NEW_PROJECT_MS.oneName : NEW_PROJECT_MS.severalNames;
     const mayPass = areUnknown && again.some((operation) => this.#isInNewProject(operation));
-    return mayPass && (await retryBudget.pause(`the new project ${this.#project} to know its APIs`, limitMs))
-      ? again
-      : [];
+    const reason = `the new project ${this.#project} to know its APIs`;
+    return mayPass && (await this.#pause(again, reason, limitMs)) ? again : [];
+  }
+
+  /** False if the refused services of `batch` are not to be sent again. */
+  async #pause(batch: Batch, reason: string, limitMs: number): Promise<boolean> {
+    if (await this.#writing.retryBudget.pause(reason, limitMs)) return true;
+    for (const [operation, { diagnostic: refusal }] of this.#refusals)
+      if (batch.includes(operation)) this.#noteInterruption(operation, interruptedWait(this.#writing.hooks, refusal));
+    return false;
+  }
+
+  #noteInterruption(operation: WriteOperation, why: Diagnostic | null): void {
+    if (why !== null) this.#results.set(operation, failed(operation, why));
   }
 
   #isInNewProject({ recentChanges, reportsAtOnce }: WriteOperation): boolean {

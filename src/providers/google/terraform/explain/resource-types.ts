@@ -12,6 +12,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import type { WrittenType } from '../../definition/terraform-rules.ts';
 import { Field } from '../../generic/model/field.ts';
+import { withoutCreateNote } from '../../generic/write/kinds-without-create.ts';
 import { takesGrantsOfAnyKind, takesGrantTypes } from '../../services/iam/terraform-grants.ts';
 import { serviceNames } from '../../tables/tables.ts';
 import { ARGUMENTS, argumentsOf, definitionOf } from '../argument-table.ts';
@@ -84,6 +85,7 @@ function ofGeneric(type: string): Counterpart | null {
     notes: [
       ...(rule.needsLive ? ["Its blocks differ from Google's fields, so an import of it needs --live."] : []),
       ...(rule.explained?.notes ?? []),
+      ...[withoutCreateNote(found.collection) ?? []].flat(),
       ...(rule.holdsSecret ? ['An import leaves it out, because Google shows its secret only once.'] : []),
     ],
     keysOf: (path) =>

@@ -1,0 +1,46 @@
+import type { Json } from '../../../json.ts';
+import { ApiError, invalidArgument, precondition } from '../../wire/errors.ts';
+import { answerWrite } from '../operations.ts';
+import { type Host, idOf, ownerNumber, type StoreRequest, stored } from '../request.ts';
+import { saveNew } from '../resources.ts';
+
+// A project has neither Firebase nor Identity Platform until a call adds it, and no call removes it.
+
+function addFirebase(request: StoreRequest): Json {
+  const { world, name, id, habits } = request;
+  if (stored(request) !== undefined) throw new ApiError('ALREADY_EXISTS', 'Requested entity already exists');
+  const project = { projectId: id, projectNumber: ownerNumber(world, name), displayName: id, state: 'ACTIVE' };
+  return answerWrite({ ...request, habits: { ...habits, operations: 'c' } }, 'c', () => saveNew(request, project));
+}
+
+export const FIREBASE: Host = {
+  items: 'apps',
+  collections: {
+    sha: { items: 'certificates' },
+    projects: { items: 'results', guard: 'etag', methods: { addFirebase } },
+  },
+};
+
+function initializeAuth(asked: StoreRequest): Json {
+  const { world } = asked;
+  const project = idOf(asked, 'projects');
+  const request = { ...asked, name: `projects/${project}/config`, collection: 'config' };
+  if (stored(request) !== undefined)
+    throw invalidArgument('INVALID_PROJECT_ID : Identity Platform has already been enabled for this project.');
+  if (world.knobs.realistic && !world.findProject(project)?.billingAccountName)
+    throw precondition([], 'BILLING_NOT_ENABLED : Identity Platform feature requires billing to be enabled.');
+  const authorizedDomains = ['localhost', `${project}.firebaseapp.com`, `${project}.web.app`];
+  answerWrite(request, 'c', () => saveNew(request, { subtype: 'IDENTITY_PLATFORM', authorizedDomains }));
+  return {};
+}
+
+function requireConfig(request: StoreRequest): undefined {
+  if (stored(request) === undefined) throw new ApiError('NOT_FOUND', 'CONFIGURATION_NOT_FOUND');
+}
+
+export const IDENTITY_PLATFORM: Host = {
+  collections: {
+    identityPlatform: { names: 'number', methods: { initializeAuth } },
+    config: { names: 'number', keepsZeros: [], intercept: requireConfig },
+  },
+};
