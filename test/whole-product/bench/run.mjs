@@ -28,6 +28,7 @@ import { realStacks } from './support/real-stacks.mjs';
 import { rename } from './support/rename.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
+import { references } from './support/references.mjs';
 import { shortForm } from './support/short-form.mjs';
 import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
@@ -85,6 +86,7 @@ const SUITES = {
   'shared-log': sharedLog,
   plans,
   'short-form': shortForm,
+  references,
   'generic-step': genericStep,
   bindings,
   authoritative,
