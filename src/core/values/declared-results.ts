@@ -11,6 +11,7 @@ import {
   isKnown,
   isMap,
   isUnknown,
+  type Json,
   joined,
   mapMembers,
   OMITTED,
@@ -26,11 +27,12 @@ import {
 type LikelyResults = (path: string) => string | Unknown | undefined;
 
 const DECLARED = new WeakMap<Reference, () => string | undefined>();
+const ONLY_SHOWN = new WeakMap<Reference, () => string | undefined>();
 const LIKELY = new WeakMap<Reference, LikelyResults>();
 
 /** Notes how the referred step's input gives the value. `read` gives undefined if the input waits itself. */
-export function declaring(reference: Reference, read: () => string | undefined): Reference {
-  DECLARED.set(reference, read);
+export function declaring(reference: Reference, read: () => string | undefined, isOnlyShown = false): Reference {
+  (isOnlyShown ? ONLY_SHOWN : DECLARED).set(reference, read);
   return reference;
 }
 
@@ -50,6 +52,13 @@ export function withDeclared(value: Value): Value {
   if (isKnown(value)) return value;
   const lookup = (reference: Reference) => DECLARED.get(reference)?.();
   return resolveValue(value, lookup, (template) => evaluated(template, lookup));
+}
+
+/** For a plan's text: the value of a reference or an expression, if declared results give it. */
+export function shownResult(part: Reference | Pick<DeferredTemplate, 'evaluate'>): Json | undefined {
+  const lookup = (reference: Reference) => (DECLARED.get(reference) ?? ONLY_SHOWN.get(reference))?.();
+  const value = 'evaluate' in part ? evaluated(part, lookup) : lookup(part);
+  return value === OMITTED ? undefined : value;
 }
 
 /** Fills in the likely results, and the templates that need no others. Returns `value` itself if it gains nothing. */
@@ -92,7 +101,7 @@ function likelyResultOf(reference: Reference): string | Unknown | undefined {
   }
 }
 
-function evaluated(template: DeferredTemplate, lookup: ReferenceLookup) {
+function evaluated(template: Pick<DeferredTemplate, 'evaluate'>, lookup: ReferenceLookup) {
   try {
     return template.evaluate(lookup);
   } catch (error) {

@@ -1,17 +1,23 @@
 // How a report for people words an unknown value. Digests, stored plans and JSON keep the placeholder of `display`.
 
-import { hasSecretForm } from '../secrets/secret-keys.ts';
-import { mapLeaves } from '../value-paths.ts';
+import { hasSecretForm, isSecretPlace } from '../secrets/secret-keys.ts';
+import { SOURCES } from '../secrets/secret-sources.ts';
+import { eachLeaf, mapLeaves } from '../value-paths.ts';
+import { shownResult } from './declared-results.ts';
+import { holdsHidden } from './redaction-marks.ts';
 import {
   display,
   expressionPlaceholder,
+  isUnknown,
   type Json,
   knownAfterApply,
   type Piece,
   piecesIn,
+  type Reference,
+  referencesIn,
   referenceText,
   type Unknown,
-  undecidedIn,
+  unknownsIn,
   type Value,
 } from './value.ts';
 
@@ -28,23 +34,49 @@ export function textWith(pieces: readonly Piece[], word: string): string {
  * if there is nothing to reword.
  */
 export function rewording(values: Value, showsHashes: boolean): (<T>(data: T) => T) | null {
-  const texts = new Map(undecidedIn(values).map((one) => [String(display(one)), readableText(one, showsHashes)]));
+  const texts = new Map<string, string>();
+  const withheld = resultsInSecrets(values);
+  for (const { unknown } of unknownsIn(values)) {
+    const [placeholder, text] = [String(display(unknown)), readableText(unknown, showsHashes, withheld)];
+    if (text !== placeholder) texts.set(placeholder, text);
+  }
   if (texts.size === 0) return null;
   // `display` may put a type before a placeholder, so one can contain another.
   const pairs = [...texts].sort(([one], [other]) => other.length - one.length);
-  const reword = (text: string) => pairs.reduce((done, [from, to]) => done.replaceAll(from, () => to), text);
+  const reword = (text: string) =>
+    texts.get(text) ?? pairs.reduce((done, [from, to]) => done.replaceAll(from, () => to), text);
   return <T>(data: T) => mapLeaves(data as Json, (leaf) => (typeof leaf === 'string' ? reword(leaf) : leaf)) as T;
 }
 
-/** The literal text around the unknown parts is left out if its form makes it a secret. */
-function readableText(unknown: Unknown, showsHash: boolean): string {
+/** The results in a field that is named like a secret, and in a secret's sources. They keep their placeholders. */
+function resultsInSecrets(values: Value): ReadonlySet<string> {
+  const found = new Set<string>();
+  eachLeaf(values, (leaf, keys) => {
+    if (isUnknown(leaf as Value) && (keys.includes(SOURCES) || isSecretPlace(values, keys)))
+      for (const ref of referencesIn(leaf as Value)) found.add(referenceText(ref));
+  });
+  return found;
+}
+
+/** Declared results are filled in. The text around the unknown parts is left out if its form makes it a secret. */
+function readableText(unknown: Unknown, showsHash: boolean, withheld: ReadonlySet<string>): string {
   const { template, refs } = unknown;
-  const pieces = piecesIn(unknown);
+  const computedFrom = (sources: readonly Reference[]) =>
+    showsHash && template !== null
+      ? expressionPlaceholder(template, sources)
+      : knownAfterApply({ address: `from ${[...new Set(sources.map(referenceText))].join(', ')}`, path: '' });
   const word = (piece: Piece) => {
     if (typeof piece === 'string') return piece;
-    if (!('from' in piece)) return knownAfterApply(piece);
-    if (showsHash && template !== null) return expressionPlaceholder(template, piece.from);
-    return knownAfterApply({ address: `from ${[...new Set(piece.from.map(referenceText))].join(', ')}`, path: '' });
+    return 'from' in piece ? computedFrom(piece.from) : knownAfterApply(piece);
   };
-  return hasSecretForm(textWith(pieces, PLAIN_WORD), true) ? word({ from: refs }) : pieces.map(word).join('');
+  const pieces = piecesIn(unknown);
+  const filled = refs.some((ref) => withheld.has(referenceText(ref))) ? pieces : pieces.map(withShownResult);
+  const isSecret = [pieces, filled].some((some) => hasSecretForm(textWith(some, PLAIN_WORD), true));
+  return isSecret ? computedFrom(refs) : filled.map(word).join('');
+}
+
+/** A list or a map stays unknown, because a report would show it as a string. */
+function withShownResult(piece: Piece): Piece {
+  const value = typeof piece === 'string' ? piece : shownResult(piece);
+  return value === undefined || typeof value === 'object' || holdsHidden(value) ? piece : String(value);
 }

@@ -144,8 +144,8 @@ export interface Reference {
   readonly refusal?: { readonly detail: string; readonly hint: string };
 }
 
-/** A part of an unknown string: literal text, a result, or the results from which an expression computes the part. */
-export type Piece = string | Reference | { readonly from: readonly Reference[] };
+/** A part of an unknown string: literal text, a result, or an expression with the results that it reads. */
+export type Piece = string | Reference | ({ readonly from: readonly Reference[] } & Pick<DeferredTemplate, 'evaluate'>);
 
 /** A template that applies a filter or a condition to a step's result. It is evaluated once that result is known. */
 export class DeferredTemplate {
@@ -229,7 +229,8 @@ export function joined(pieces: readonly (string | Unknown)[]): string | Unknown 
 
 export function piecesIn(value: string | Unknown): readonly Piece[] {
   if (typeof value === 'string') return [value];
-  return value.parts ?? value.template?.pieces() ?? [{ from: value.refs }];
+  const { parts, template, refs } = value;
+  return parts ?? template?.pieces() ?? [{ from: refs, evaluate: (lookup) => template?.evaluate(lookup) }];
 }
 
 /**

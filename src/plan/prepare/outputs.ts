@@ -5,10 +5,10 @@ import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/st
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import {
   display,
+  isKnown,
   OMITTED,
   referencesIn,
   requiredBy,
-  undecidedIn,
   unknownsIn,
   type Value,
 } from '../../core/values/value.ts';
@@ -87,7 +87,7 @@ export function showOutputs(
     .flatMap((one) => [...one.errors, ...comingErrors(one)])
     .map((one): Diagnostic => ({ ...one, severity: 'warning' }));
   const known = all.filter((_, index) => unknownsIn(resolved[index]?.value ?? null).length === 0);
-  const unknowns = undecidedIn(resolved.map(({ value }) => value));
+  const unknowns = resolved.flatMap(({ name, value }) => (isKnown(value) ? [] : { [name]: value }));
   return { outputs, known, unknowns, warnings };
 }
 

@@ -148,14 +148,20 @@ function waitingValue(deferral: Deferral): Rendered {
   });
 }
 
-function shownPieces({ template, scope }: Deferral): readonly Piece[] {
+function shownPieces(deferral: Deferral): readonly Piece[] {
+  const { template, scope } = deferral;
   const quiet = { lookup: scope.lookup, budget: scope.budget };
   const pieces = (part: string | Expression): readonly Piece[] => {
     if (typeof part === 'string') return [part];
     if (part.kind === 'binary' && part.operator === '~') return partsOf(part).flatMap(pieces);
     const text = unlessFailing(() => scope.budget.template(() => textSoFar(part, quiet)));
     if (text !== undefined) return piecesIn(text);
-    return [{ from: awaitedBy(readPaths({ parts: [part], whole: true }, () => true, quiet)) }];
+    const own = { parts: [part], whole: template.whole };
+    const evaluate = (results: ReferenceLookup) => {
+      const value = evaluateLater({ ...deferral, template: own }, results);
+      return value && withoutDecimals(value);
+    };
+    return [{ from: awaitedBy(readPaths({ ...own, whole: true }, () => true, quiet)), evaluate }];
   };
   return template.parts.flatMap(pieces);
 }

@@ -225,8 +225,8 @@ export class WorkflowEntry {
     // A name may be made of another step's name. `#once` ends a circle of them.
     const readWhole = () =>
       this.#once(`whole ${given.path} ${instance}`, () => read(withDeclared) ?? null) ?? undefined;
-    declaring(reference, readWhole);
-    const declared = given.onlyIfNeeded ? undefined : read((inputs) => inputs);
+    declaring(reference, readWhole, given.isOnlyShown);
+    const declared = given.onlyIfNeeded || given.isOnlyShown ? undefined : read((inputs) => inputs);
     return { reference, prefix, declared: declared && (prefix ?? '') + declared };
   }
 

@@ -8,7 +8,7 @@ import { fieldKey, inputsOf, secretPathsOf, shortName } from './define-kind.ts';
 import { idRule } from './inputs/formats.ts';
 import type { Field, KindDefinition } from './kind-types.ts';
 import { OWNER_LABELS, SPEC_LABEL } from './live-resource.ts';
-import { keepsResult, likelyResultOf } from './step-results.ts';
+import { declaredResultsOf, keepsResult, likelyResultOf } from './step-results.ts';
 
 const ACCOUNT_AS_MEMBER = { prefix: 'serviceAccount:', path: 'resource.id' };
 
@@ -88,6 +88,7 @@ function defineAction(
     fileInputs: verb === 'ensure' && definition?.input.archive !== undefined ? ['archive'] : undefined,
     fileField: definition?.input.archive?.digestKey,
     member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
+    declaredResults: verb === 'ensure' && definition !== null ? declaredResultsOf(definition) : undefined,
     likelyResult: definition === null ? undefined : likelyResultOf(definition, verb),
     stableResults: { ...SET_AT_CREATION, ...definition?.results.stable },
     keepsResult,

@@ -299,6 +299,8 @@ export interface InputRules {
 interface ResultRules {
   /** The keys of `Live.outputs` or `Item.outputs` that other steps may use. */
   readonly outputs?: readonly string[];
+  /** For a child kind: its result `name` is its input, as written. */
+  readonly repeatsName?: true;
   /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
   readonly stable?: Readonly<Record<string, readonly string[]>>;
   /** `steps.<step>.value` is the resource's secret. */

@@ -1,7 +1,13 @@
 // A step's result, as later steps read it.
 
 import type { UntouchedResult } from '../../core/steps/action-spec.ts';
-import { type LikelyResult, likeInput, type ResultShape } from '../../core/steps/result-shape.ts';
+import {
+  type DeclaredResult,
+  type LikelyResult,
+  likeInput,
+  type ResultShape,
+  sameAsInput,
+} from '../../core/steps/result-shape.ts';
 import { isAtOrBelow } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { mapMembers } from '../../core/values/value.ts';
@@ -43,6 +49,13 @@ const SUMMARY = {
 export function resultShape(definition: KindDefinition | null): ResultShape {
   const own = Object.fromEntries((definition?.results.outputs ?? []).map((key) => [key, 'any'] as const));
   return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };
+}
+
+/** The cloud returns a name as it was written, but not that of every child kind. A bucket's id is its name. */
+export function declaredResultsOf({ child, naming, results }: KindDefinition): readonly DeclaredResult[] {
+  const keys =
+    child !== undefined && !results.repeatsName ? [] : ['name', ...(naming.asId === undefined ? [] : ['id'])];
+  return keys.map((key) => ({ ...sameAsInput(`resource.${key}`, ['name']), isOnlyShown: true }));
 }
 
 /** A `get` returns the id that it was given, and an `ensure` repeats its inputs. A bucket's id is its name. */

@@ -4,7 +4,7 @@ import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { rewording } from '../../core/values/readable-unknowns.ts';
 import { hideSensitive, hidingOf } from '../../core/values/terraform-outputs.ts';
-import { type Json, type JsonObject, omit, scalarText } from '../../core/values/value.ts';
+import { type Json, type JsonObject, jsonEquals, omit, scalarText } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import { type Detail, type Entry, type EntrySection, entry, list, wantsEverything } from './view.ts';
 
@@ -20,7 +20,13 @@ export function withReadableOutputs(plan: Plan, detail: Detail): Plan {
   const reword = plan.unknown_outputs && rewording(plan.unknown_outputs, wantsEverything(detail));
   if (!reword) return plan;
   const { outputs, output_changes } = plan;
-  return { ...plan, ...(outputs && reword({ outputs })), ...(output_changes && reword({ output_changes })) };
+  // A replaced resource gets its name again, and a change needs two sides that differ.
+  const changed = (output: OutputChange) => (jsonEquals(reword(output.after), output.before) ? output : reword(output));
+  return {
+    ...plan,
+    ...(outputs && reword({ outputs })),
+    ...(output_changes && { output_changes: output_changes.map(changed) }),
+  };
 }
 
 /** Below the steps of a plan or an apply. The published outputs that change have their own sections. */

@@ -35,7 +35,7 @@ export const postgresqlDatabase = defineChild(
       { input: textField('lc_ctype', { rule: localeRule }), change: 'replace' },
       { input: textField('template_db', { rule: postgresNameRule }), change: 'replace' },
     ],
-    results: { outputs: ['name'] },
+    results: { outputs: ['name'], repeatsName: true },
     links: {
       precedes: (self, other) =>
         listAt(other.values, 'permissions').includes(self.values['name'] ?? null) &&

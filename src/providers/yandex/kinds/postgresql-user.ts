@@ -44,7 +44,7 @@ export const postgresqlUser = defineChild(
       REVISION,
     ],
     input: { defaults: (values) => ('password' in values ? { revision: '1' } : {}) },
-    results: { outputs: ['name'] },
+    results: { outputs: ['name'], repeatsName: true },
     links: {
       precedes: (self, other) =>
         other.definition.kind === 'postgresql_database' &&

@@ -1,3 +1,4 @@
+import type { FieldDiff } from '../../../core/changes/change.ts';
 import type { Hint } from '../../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import {
@@ -11,7 +12,7 @@ import { groupBy } from '../../../core/graph.ts';
 import { firstQuoted } from '../../../core/steps/address.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { rewording } from '../../../core/values/readable-unknowns.ts';
-import { isJsonObject, type JsonObject, jsonEquals, omit } from '../../../core/values/value.ts';
+import { isJsonObject, type JsonObject, jsonEquals, mapMembers, omit } from '../../../core/values/value.ts';
 import { shellQuote } from '../../shell.ts';
 import { escapeHint, escapeText } from '../../text.ts';
 import { type EntryDetail, fieldDetail, isOfField, type ValueLine } from '../details.ts';
@@ -101,7 +102,12 @@ function withReadableUnknowns(step: PlanStep, options: Detail): PlanStep {
   const reword = step.withUnknowns && rewording(step.withUnknowns, wantsEverything(options));
   if (!reword) return step;
   const { input, desired, diff, leaves, resets } = step;
-  return { ...step, ...reword({ input, desired, diff, leaves, resets }) };
+  // With the same name on both sides, a line would not say why it is there.
+  const shown = <T extends FieldDiff>(sides: T) => {
+    const readable = reword(sides);
+    return jsonEquals(readable.desired, readable.actual) ? sides : readable;
+  };
+  return { ...step, ...reword({ input, desired, resets }), diff: mapMembers(diff, shown), leaves: leaves?.map(shown) };
 }
 
 /** The line that `-v` adds. The address of a prune is its URN already. */
