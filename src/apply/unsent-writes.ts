@@ -7,6 +7,7 @@ import { hasPendingWrite } from '../core/documents/plan.ts';
 import type { PresentObservation } from '../core/steps/action-spec.ts';
 import { display, isKnown, jsonEquals, type ValueObject } from '../core/values/value.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
+import { hasOtherMark } from '../ownership/identity/resource-index.ts';
 import { comesWithNewContainer } from '../plan/decide/built-in-parts.ts';
 import { settleIntent } from '../plan/intents/resolve-intent.ts';
 import type { StepRun } from '../plan/step-run.ts';
@@ -45,7 +46,8 @@ const REASONS: readonly { holds(unsent: Unsent): boolean; says(unsent: Unsent): 
     says: () => 'the resource that it uses was not replaced after all',
   },
   {
-    holds: ({ run, before, now }) => before === null && !hasWriteOnlyValues(run, now),
+    holds: (unsent) =>
+      unsent.before === null && (!hasWriteOnlyValues(unsent.run, unsent.now) || isAsLastApplied(unsent)),
     says: () => 'the resource exists already, as declared',
   },
   {
@@ -59,11 +61,11 @@ const REASONS: readonly { holds(unsent: Unsent): boolean; says(unsent: Unsent): 
   },
   {
     holds: (unsent) => everyField(unsent, wasUnknown),
-    says: (unsent) => `${fieldNames(unsent)} was unknown in the plan, and turned out unchanged`,
+    says: (unsent) => `the plan did not know ${fieldNames(unsent)}, which turned out unchanged`,
   },
   {
     holds: (unsent) => everyField(unsent, (one, field) => wasUnknown(one, field) || hasMoved(one, field)),
-    says: (unsent) => `${fieldNames(unsent)} got the declared value after the plan`,
+    says: (unsent) => `${fieldNames(unsent)} changed as declared after the plan`,
   },
 ];
 
@@ -119,6 +121,13 @@ function hasArrived({ run, now }: Unsent): boolean {
 function hasWriteOnlyValues({ item }: StepRun, now: PresentObservation): boolean {
   const secrets = item.declaration.secrets?.size ?? 0;
   return secrets > (now.comparedSecrets?.length ?? 0) || now.warnings.some(({ code }) => code === 'WRITE_ONLY');
+}
+
+/** For a step whose name the plan did not know: the log shows that this very resource was sent the same values. */
+function isAsLastApplied({ execution, run, resolved, now }: Unsent): boolean {
+  const { owned } = run.withValues(resolved);
+  if (owned === undefined || !execution.namedLate.includes(run)) return false;
+  return owned.resourceId === now.id && !hasOtherMark(owned, now) && jsonEquals(owned.lastDesired, display(resolved));
 }
 
 /** Each part of a split update has a read of its own for a plan. */

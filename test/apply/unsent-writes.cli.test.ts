@@ -129,7 +129,7 @@ describe('on Google', () => {
     const applied = await cloud.run(['apply', 'playbook.yaml', '--confirm', String(digest)]);
     expectExit(applied, 0);
     expect(applied.stdout.split('\n').filter((line) => line.includes('topic'))).toEqual([
-      'topic: No write was needed: labels was unknown in the plan, and turned out unchanged.',
+      'topic: No write was needed: the plan did not know labels, which turned out unchanged.',
     ]);
     expect(applied.stdout + applied.stderr).not.toMatch(/warning/i);
   });

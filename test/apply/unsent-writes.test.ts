@@ -3,7 +3,16 @@ import { detailText, diagnostic } from '../../src/core/diagnostics.ts';
 import type { PresentObservation } from '../../src/core/steps/action-spec.ts';
 import type { Target } from '../../src/providers/read-records.ts';
 import { at, codesOf, House, lineOf, outcomesOf } from '../support/in-memory/house.ts';
-import { box, boxUrn, dropBox, playbookOf, readBox, ref, type StepMaker } from '../support/in-memory/playbooks.ts';
+import {
+  box,
+  boxUrn,
+  dropBox,
+  playbookOf,
+  readBox,
+  ref,
+  type StepMaker,
+  textWith,
+} from '../support/in-memory/playbooks.ts';
 import { MemorySession } from '../support/in-memory/session.ts';
 
 const AFTER = { dependsOn: ['first'] };
@@ -116,9 +125,7 @@ describe('a read before the write that shows nothing to change', () => {
     const house = await withBox();
     const steps = [box('a', { title: 'y' }, AFTER)];
     const report = await applyWhile(house, steps, () => house.cloud.changeBox('a', { title: 'y' }));
-    expect(noteOn(report, 'a')).toEqual([
-      ['note', 'No write was needed: title got the declared value after the plan.'],
-    ]);
+    expect(noteOn(report, 'a')).toEqual([['note', 'No write was needed: title changed as declared after the plan.']]);
     expect(house.cloud.written).toEqual([boxUrn('first')]);
   });
 
@@ -127,7 +134,7 @@ describe('a read before the write that shows nothing to change', () => {
     house.cloud.addBox('a', { title: 'first' });
     const steps = [readBox('look', 'first', AFTER), box('a', { title: ref('look', 'resource.boxName') })];
     const report = await applyWhile(house, steps, () => undefined);
-    expect(noteOn(report, 'a')).toEqual([['note', expect.stringContaining('title was unknown in the plan')]]);
+    expect(noteOn(report, 'a')).toEqual([['note', expect.stringContaining('the plan did not know title')]]);
     expect(house.cloud.written).toEqual([boxUrn('first')]);
   });
 
@@ -145,6 +152,15 @@ describe('a read before the write that shows nothing to change', () => {
     });
     expect([at(report, 'b').outcome, codesOf(at(report, 'b').diagnostics)]).toEqual(['refused', ['STALE']]);
     expect(house.log.facts.map(({ urn }) => urn)).toEqual([boxUrn('first')]);
+  });
+
+  test("ends such a create if its late name turns out to be that of the stack's own resource", async () => {
+    const house = new House();
+    await house.applied(playbookOf([box('copy', { name: 'first-copy' })]));
+    misread((seen) => ({ ...seen, warnings: [diagnostic('WRITE_ONLY', 'password: write-only, not compared')] }));
+    const name = textWith({ address: 'look', path: 'resource.boxName' }, '-copy');
+    const report = await applyWhile(house, [readBox('look', 'first', AFTER), box('copy', { name })], () => undefined);
+    expect(at(report, 'copy')).toMatchObject({ change: 'create', outcome: 'noop' });
   });
 
   test.each([
