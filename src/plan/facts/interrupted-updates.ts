@@ -1,4 +1,5 @@
 import { differencesSince, type Judge } from '../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../core/changes/change.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { Observation } from '../../core/steps/action-spec.ts';
 import { isAtOrBelow } from '../../core/value-paths.ts';
@@ -24,15 +25,23 @@ export function sideEffectsOf(
   if (operation !== 'update' || baseline === undefined || catalogue === undefined) return [];
   if (seen.kind !== 'present' || seen.undeclared === undefined) return [];
 
-  const [before, sent] = [objectOf(ownership.entryOf(urn, stack)?.lastDesired), objectOf(fact.desired)];
+  const logged = ownership.entryOf(urn, stack);
+  const [before, sent] = [objectOf(logged?.lastDesired), objectOf(fact.desired)];
   const missing = driftFrom(displayObject(withCleared(sent, seen.change)), seen, item.declaration.fields);
   const isEdited = (field: string) =>
     !jsonEquals(before[field], sent[field]) || repairs.some((path) => isAtOrBelow(path, field));
   const written = Object.keys({ ...before, ...sent }).filter((field) => isEdited(field) && !(field in missing));
 
   const judge: Judge = { catalogue, resourceType: fact.resource_type };
-  return differencesSince(baseline, seen.undeclared(sent), judge)
-    .filter(({ path, danger }) => danger === null && written.some((field) => isAtOrBelow(path, field)))
-    .map(({ path }) => path)
-    .filter((path) => !earlierDrift.some((change) => isAtOrBelow(path, change.path)));
+  const now = seen.undeclared(sent);
+  const isSideEffect = ({ path, danger }: UnmanagedField) =>
+    danger === null &&
+    written.some((field) => isAtOrBelow(path, field)) &&
+    !earlierDrift.some((change) => isAtOrBelow(path, change.path));
+  // If the run has recorded a part of its update, that fact's baseline has the effects of that part.
+  const ofPart = logged?.lastExecutionId === fact.execution_id ? logged.memory?.baseline : undefined;
+  const sincePart = ofPart && differencesSince(ofPart, now, judge).map(({ path }) => path);
+  return differencesSince(baseline, now, judge)
+    .filter((change) => isSideEffect(change) || sincePart?.includes(change.path) === false)
+    .map(({ path }) => path);
 }

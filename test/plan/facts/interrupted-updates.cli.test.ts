@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALLOWED, nics, open, read, refuseOnce, URL } from '../../providers/google/support/machine.ts';
+import { ALLOWED, LARGER, nics, open, read, refuseOnce, URL } from '../../providers/google/support/machine.ts';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { openWorkload } from '../../support/cloud/workloads.ts';
@@ -42,6 +42,15 @@ test('nor are they if the next apply has to send the rest of the update', async 
   // The emulator fills in nothing here, so this stands for Google.
   const filledIn = { enableSecureBoot: true, enableVtpm: true };
   await cloud.outOfBand('PATCH', `${URL}/updateShieldedInstanceConfig`, filledIn);
+  await cloud.applied();
+  expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0 });
+});
+
+test('nor are they if the run has recorded a part of the update', async () => {
+  const { cloud, plan } = await plain();
+  await plan({ ...PUBLIC, ...LARGER }, ALLOWED);
+  cloud.emulator.addFault({ path: `${URL}/start`, nth: 1, action: { kind: 'resetAfter' } });
+  expect((await cloud.converge()).code).toBe(7);
   await cloud.applied();
   expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0 });
 });
