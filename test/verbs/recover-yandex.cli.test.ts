@@ -21,6 +21,15 @@ it('recover --rollback undoes an interrupted run, newest first, and only that', 
   expect(plan.summary).toMatchObject({ create: 6 });
 }, 60_000);
 
+it('recover gives the resource of an interrupted create its baseline', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  expectExit(await cloud.recover(), 0);
+  const { code, summary } = await cloud.report('drift playbook.yaml --strict');
+  expect([code, summary.no_baseline]).toEqual([0, 0]);
+});
+
 it('recover --rollback records nothing for a resource it cannot find, and deletes it once it appears', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(UP_TO_THE_SUBNET);

@@ -149,7 +149,7 @@ export async function readAsSent(
 /**
  * Asks the cloud what became of `open`, an earlier run's request without a recorded outcome, using only the log and no
  * playbook. It gets the state of the request's operation, and then reads the resource; for a create it searches by the
- * request's nonce instead, if the provider can. `logged` is the read target built from the intent's fact.
+ * request's nonce first, if the provider can. `logged` is the read target built from the intent's fact.
  */
 export async function readEvidence(
   open: OpenIntent,
@@ -171,7 +171,9 @@ export async function readEvidence(
     deletedId: ownership.model.tombstones.get(urn)?.resource_id,
   };
   const finding = await findByNonce(open, provider, target);
+  // The search decides about a create, but only a read gives the new resource its baseline.
+  const isWorthReading = finding === null || finding.kind === 'found';
   // Use a new session, because a cached read may be older than the operation's state that was just fetched.
-  const seen: Observation = finding === null ? await provider.openSession().observe(target) : { kind: 'absent' };
+  const seen: Observation = isWorthReading ? await provider.openSession().observe(target) : { kind: 'absent' };
   return { seen: unlessUndecided(seen, trace, provider, target), finding, ...trace };
 }
