@@ -14,26 +14,28 @@ type TimedChange = Omit<RecentChange, 'ageMs'> & {
 
 /**
  * The changes of the last ten minutes that may explain why the cloud refuses a request: the resources that earlier runs
- * created, and all writes of this run.
+ * created or were creating when they ended, and all writes of this run.
  */
 export class RecentChanges {
   readonly #changes: TimedChange[] = [];
   readonly #now: () => number;
 
-  constructor(now: () => number, log?: Pick<LogState, 'model' | 'marks'>) {
+  constructor(now: () => number, log?: Pick<LogState, 'model' | 'marks' | 'openIntents'>) {
     this.#now = now;
     const oldest = now() - RECENT_MS;
     for (const owned of log?.model.owned.values() ?? []) {
       const at = log?.marks?.get(owned.urn)?.ownedSince ?? 0;
       if (at > oldest && originOf(owned) === 'created') this.#changes.push({ ...owned, isDeletion: false, at });
     }
+    for (const { intent, loggedAt } of log?.openIntents ?? [])
+      if (intent.operation === 'create' && loggedAt != null && loggedAt > oldest)
+        this.#changes.push({ ...changeOf(intent.provider_fact), at: loggedAt, stack: intent.stack });
     this.#changes.sort((a, b) => a.at - b.at);
   }
 
   /** Remembers a write that the cloud has just carried out, given the write's fact. */
-  add({ urn, resource_type: resourceType, desired, resource_id: resourceId, verb }: ProviderFact): void {
-    const resource = { urn, resourceType, lastDesired: desired, resourceId: resourceId ?? null };
-    this.#changes.push({ ...resource, isDeletion: verb === 'delete', at: this.#now(), stack: null });
+  add(fact: ProviderFact): void {
+    this.#changes.push({ ...changeOf(fact), at: this.#now(), stack: null });
   }
 
   hasAny(stack: string): boolean {
@@ -53,6 +55,10 @@ export class RecentChanges {
       .reverse();
     return sinceLastDeletions(newestFirst);
   }
+}
+
+function changeOf({ urn, resource_type: resourceType, desired, resource_id: resourceId, verb }: ProviderFact) {
+  return { urn, resourceType, lastDesired: desired, resourceId: resourceId ?? null, isDeletion: verb === 'delete' };
 }
 
 /** Drops a resource's changes from before its last delete. It will never appear, so they explain no refusal. */

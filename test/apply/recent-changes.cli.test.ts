@@ -33,6 +33,19 @@ describe('the retry budget', () => {
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   });
 
+  it('outlasts the grant of a run that was killed before it recorded that', async () => {
+    const cloud = await open();
+    writeShop(cloud, account, ...secret.slice(0, 2));
+    await cloud.applied();
+    writeShop(cloud, account, ...secret);
+    await cloud.applied();
+    const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
+    const intent = rows.findLastIndex((row) => row.includes('"operation":"create"'));
+    cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, intent + 1).join('\n')}\n`);
+    writeShop(cloud, account, ...secret, reading('key'));
+    expectExit(await cloud.converge(), 0);
+  });
+
   it('ends after seven minutes, and the same command goes on later', async () => {
     const cloud = await open({ grantSeconds: 900 });
     writeShop(cloud, account, ...secret, reading('key'));
