@@ -27,7 +27,7 @@ interface NewKey {
 
 const fromBase64 = (text: string) => Buffer.from(text, 'base64').toString();
 
-const READING_POST = /(:getIamPolicy|\/getIamPolicy|[:/]testIamPermissions|\/wait|:list|\/list[A-Z]\w+)(\?|$)/;
+export const READING_POST = /(:getIamPolicy|\/getIamPolicy|[:/]testIamPermissions|\/wait|:list|\/list[A-Z]\w+)(\?|$)/;
 const VISIBLE_TABLES = new Set(['resources', 'policies', 'projects', 'folders', 'liens']);
 const APIS = [...Object.keys(HOSTS), 'cloudbilling', 'cloudasset'].map((service) => `${service}.googleapis.com`);
 const READY_PROJECT = { parent: ORGANIZATION, billingAccountName: BILLING_ACCOUNT, services: APIS };

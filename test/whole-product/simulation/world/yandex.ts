@@ -163,7 +163,7 @@ export class YandexCloud implements Cloud {
   }
 }
 
-function hostOf(argv: readonly string[], stdin: string | undefined): FakeYcHost {
+export function hostOf(argv: readonly string[], stdin: string | undefined): FakeYcHost {
   const unused = () => Promise.reject(new Error('the simulation injects its own faults'));
   return {
     argv,
