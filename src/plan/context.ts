@@ -52,7 +52,7 @@ export interface Planning extends Aliases {
   readonly alreadyWritten?: ReadonlySet<string>;
   /** Set only by `planAsConfirmed`, to plan under the former rules for values that wait for another step's result. */
   readonly olderLateValues?: { refuseExpressions(run: DeclaredStep, isLate: (ref: Reference) => boolean): void };
-  /** To confirm a digest of a release up to 0.16.0: an update keeps no result known by its action's `keepsResult`. */
+  /** Set only for `planAsConfirmed`: an update keeps no result known by its action's `keepsResult`. */
   readonly hasOlderResults?: boolean | undefined;
   readonly sessionOf: Sessions;
   /** Unset if nothing may be read ahead. */

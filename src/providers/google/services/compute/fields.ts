@@ -40,6 +40,7 @@ export const TEMPLATE_FIELDS: FieldTable = {
 };
 
 export const MACHINE_FIELDS: FieldTable = {
+  scheduling: { movesWith: ['scheduling.provisioningModel'] },
   ...TEMPLATE_FIELDS,
   'deletionProtection startRestricted': { absent: ZERO },
   status: { created: FOLLOWED },

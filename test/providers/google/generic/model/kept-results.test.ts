@@ -10,6 +10,7 @@ const NAMES: Readonly<Record<string, string>> = {
   'cloudfunctions.functions': 'projects/p/locations/l/functions/f',
   'cloudscheduler.jobs': 'projects/p/locations/l/jobs/j',
   'compute.disks': 'projects/p/zones/z/disks/d',
+  'compute.instances': 'projects/p/zones/z/instances/i',
   'logging.metrics': 'projects/p/metrics/m',
   'pubsub.subscriptions': 'projects/p/subscriptions/s',
   'run.services': 'projects/p/locations/l/services/s',
@@ -57,6 +58,7 @@ test.each([
   ['secretmanager.secrets', 'expireTime', 'ttl'],
   ['spanner.instances', 'processingUnits', 'nodeCount'],
   ['sqladmin.instances', 'settings.ipConfiguration.requireSsl', 'settings.ipConfiguration.sslMode'],
+  ['compute.instances', 'scheduling.automaticRestart', 'scheduling.provisioningModel'],
   ['logging.metrics', 'metricDescriptor.description', 'description'],
 ])('%s keeps %s, except through an edit of %s', (kind, path, source) => {
   expect([keeps(kind, path, 'labels.team'), keeps(kind, path, source)]).toEqual([true, false]);
