@@ -81,6 +81,10 @@ export const PLAYBOOK = {
     'A filter reads an attribute that no item has',
     'A filter such as `selectattr` or `map` names an attribute that no item of the list has, so the name may be misspelt. `selectattr` and `rejectattr` then keep either every item or none, and `map` gives only its default.',
   ),
+  FILESET_HASHED: warn(
+    "A fileset's hash ignores the contents of its files",
+    'A fileset is a map of paths. Its hash changes when a file is added, renamed or removed, and not when one is edited. So a name or a `revision` that is made from it misses new code.',
+  ),
   NAME_DOUBLED: warn(
     'A full name stands where only its last part belongs',
     "The `name` of most Google resources is a whole path, such as `projects/acme/topics/orders`. After `topics/`, or in a registry's address, it gives an address that does not exist. The cloud often stores such a string unchecked.",

@@ -51,6 +51,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   OUTPUT_NOT_PUBLISHED: 'Run `infra apply --stack <the needed stack>`, and plan again.',
   NEEDS_UNKNOWN: 'For a plan with the real values, leave `--offline` and `--untrusted` out, and apply the needed stack first.',
   TEMPLATE_UNDEFINED: 'Correct the name, give the value with `--set`, or add `| default(...)`.',
+  FILESET_HASHED: 'Leave the hash out: a step with `archive` or `file` uploads new contents by itself.',
   ATTRIBUTE_UNKNOWN: "Look at the items in `infra console <playbook>`, and correct the attribute's name.",
   NAME_DOUBLED: 'Take the last part of the name: `{{ steps.job.resource.name | basename }}`.',
   TEMPLATE_LIMIT: 'Split the expression, or put its result into a `data` file.',

@@ -7,6 +7,7 @@ import type { Budget } from './cost-budget.ts';
 import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
 import { bindArguments, textArgument } from './filter-arguments.ts';
 import { filterNamed, ternaryBranches } from './filters.ts';
+import { hashedFileset } from './hashed-filesets.ts';
 import { asWritten, type Known } from './known-values.ts';
 import { type AttributeUse, attributeUse } from './misspelt-attributes.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
@@ -357,6 +358,8 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
     const result = apply(value as Known, open, scope.budget);
     const use = attributeUse(reader, read as Known, open, scope.budget);
     if (use !== null) scope.noteAttribute?.(use);
+    const warning = hashedFileset(expression);
+    if (warning !== null) scope.noteAttribute?.({ attribute: '| hash', warning });
     return result;
   }
   return derive(`The filter ${name}`, operands.map(known), scope.budget, (plain, ...rest) =>

@@ -365,3 +365,16 @@ describe('allow_paths', () => {
     expect(codesOf(failure.diagnostics)).toEqual(Array(7).fill('CONFIG_INVALID'));
   });
 });
+
+test.each([
+  ['filesets.site | hash', 1],
+  ["filesets.site | combine({'b': 'public/a.html'}) | tojson | hash(8)", 1],
+  ["filesets.site['a.html'] | hash", 1],
+  ['filesets.site | list | hash', 0],
+  ["'filesets' | hash", 0],
+])("%s gets %i warning that it ignores the files' contents", async (expression, count) => {
+  const step = { ...zip(), input: { ...zip().input, name: `{{ ${expression} }}.zip` } };
+  const planned = await (await openSite(['a.html'], [bucket, step])).plan('--offline');
+  expectExit(planned, 0);
+  expect(planned.plan.diagnostics.filter(({ code }) => code === 'FILESET_HASHED')).toHaveLength(count);
+});
