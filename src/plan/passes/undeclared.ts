@@ -20,7 +20,8 @@ import { blockNeededDeletes } from './own-steps.ts';
 export async function findUndeclaredResources(draft: PlanDraft): Promise<void> {
   const { ports, prepared } = draft.context;
   if (!isConverging(prepared)) return;
-  const { playbook, declared, steps, options } = prepared;
+  const { playbook, declared, steps, excludedDependants } = prepared;
+  const options = { ...prepared.options, excludes: [...prepared.options.excludes, ...excludedDependants] };
   const query = { playbooks: [playbook], declared, steps, resolved: resolvedResources(draft.own), options };
   const { ownership, leaving } = leaveTogether(
     draft.context.ownership,

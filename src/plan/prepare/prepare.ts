@@ -22,7 +22,7 @@ import { withoutNeededEntries } from './idle-unchecked.ts';
 import { type Linked, type LinkRequest, linkSteps, nodeOf, type PreparedStep, whyHeld } from './link-steps.ts';
 import { outputAsStep } from './outputs.ts';
 import { inputDiagnostic } from './references.ts';
-import { selectSteps, unknownTargets } from './selection.ts';
+import { excludedDependants, selectSteps, unknownTargets } from './selection.ts';
 import { withSoftDependencies } from './soft-dependencies.ts';
 
 export interface Prepared extends LinkRequest {
@@ -38,6 +38,8 @@ export interface Prepared extends LinkRequest {
   readonly steps: ReadonlyMap<string, PreparedStep>;
   /** All the steps by address, including those that `--target` and `--exclude` leave out. */
   readonly declared: ReadonlyMap<string, PreparedStep>;
+  /** The steps that depend on an excluded one, as words for `--exclude`. A prune keeps their former resources. */
+  readonly excludedDependants: readonly string[];
   /** The addresses of the selected steps, with each step after its dependencies, and otherwise sorted by address. */
   readonly order: readonly string[];
   readonly skipped: readonly { readonly step: Step; readonly why: Skip }[];
@@ -98,6 +100,7 @@ export function prepare(
     stacks: [...new Set(playbook.selectedStacks ?? [...steps.values()].flatMap(({ stack }) => stack ?? []))].sort(),
     steps,
     declared,
+    excludedDependants: options.excludes.length === 0 ? [] : excludedDependants(request, nodesOf(all)),
     order: ordering.order.filter((address) => steps.has(address)),
     skipped: playbook.steps
       .filter(({ address, skip }) => skip !== null || !selection.has(address))

@@ -2,7 +2,7 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { Declaration } from '../../core/steps/action-spec.ts';
-import { isMeantBy, stackPrefix, withinStack } from '../../core/steps/address.ts';
+import { isMeantBy, stackPrefix, withinStack, withoutKeys } from '../../core/steps/address.ts';
 import { isAliasOf } from '../../ownership/identity/step-resources.ts';
 import { localWords } from '../../ownership/identity/target-selection.ts';
 import type { StepNode } from '../graph/edges.ts';
@@ -43,6 +43,19 @@ export function selectSteps({ verb, options }: LinkRequest, steps: readonly Sele
   const meant = targets.length === 0 && adoptsFound({ verb, options }) ? [...wanted] : named(targets);
   const kept = closureOf(verb === 'adopt' ? meant.filter((address) => !unwanted.has(address)) : [], edges);
   return new Set([...wanted].filter((address) => kept.has(address) || !excluded.has(address)));
+}
+
+/**
+ * The steps that `--exclude` leaves out without naming them, because they depend on an excluded one. Each is a word for
+ * that flag, which covers the step's whole loop.
+ */
+export function excludedDependants(request: LinkRequest, steps: readonly Selectable[]): readonly string[] {
+  const { excludes } = request.options;
+  const wanted = selectSteps({ ...request, options: { ...request.options, excludes: [] } }, steps);
+  const selected = selectSteps(request, steps);
+  const leftOut = steps.filter(({ step: { address } }) => wanted.has(address) && !selected.has(address));
+  const unnamed = leftOut.filter((item) => !excludes.some((word) => isNamed(item, word)));
+  return [...new Set(unnamed.map(({ step }) => withoutKeys(step.address)))];
 }
 
 /** Whether the run is `adopt --include-found`, without `--baseline`. Elsewhere that flag allows deletes. */
