@@ -19,7 +19,7 @@ import { changesToAccept } from './facts/baselines.ts';
 import { effectOnFound, foundAdoptedNote } from './facts/found-resources.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
-import { onlyRecordsName, ownFact } from './facts/step-facts.ts';
+import { onlyRecordsName, onlyRecordsOrder, ownFact } from './facts/step-facts.ts';
 import { hasDisplacedValues, lastPlaybookValues, neverAppliedFields } from './facts/values-before-adoption.ts';
 import { emptiedFields, withoutRestoredAccess } from './intents/swaps.ts';
 import { dangersOfResets, resetsOf } from './resets.ts';
@@ -85,6 +85,7 @@ export function showStep(run: PlannedStep): PlanStep {
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
   if (recordsEndOfOptOut(run)) shown.endsOptOut = true;
   if (onlyRecordsName(run)) shown.recordsName = true;
+  if (onlyRecordsOrder(run)) shown.recordsOrder = true;
   if (recordsOutcome(run)) shown.recordsOutcome = true;
   const found = effectOnFound(run);
   if (found !== undefined) shown.found = found;

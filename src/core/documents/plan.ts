@@ -75,6 +75,8 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
   readonly isRoutineRecord?: boolean;
   /** An apply records the step's new name, although it has no `record`. Not part of the JSON. */
   readonly recordsName?: true;
+  /** An apply records a new dependency of the step, although it has no `record`. Not part of the JSON. */
+  readonly recordsOrder?: true;
   /** A confirmed run records what an interrupted request did to the resource. Not part of the JSON. */
   readonly recordsOutcome?: true;
   /** The step records its resource as found, adopts a found one, or is an adoption that leaves it so. Not part of the JSON. */

@@ -312,8 +312,8 @@ function firstOrigin(run: DecidedStep): Origin {
 
 /**
  * Whether the fact changes a key of the claim that no digest covers: the resource stops being disposable, or its step
- * was renamed, has caught up with an adoption, or has gained or lost `authoritative` or a `protect: false`. A confirmed
- * run records such a fact.
+ * was renamed, has caught up with an adoption, or has gained or lost a dependency, `authoritative` or a
+ * `protect: false`. A confirmed run records such a fact.
  */
 function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
   const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
@@ -322,8 +322,17 @@ function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
     fact.authoritative !== run.owned?.authoritative ||
     changesOwnRelease(run) ||
     hasOutdatedStep(run) ||
+    changesOrder(run, fact) ||
     (hasDisplacedValues(run) && run.item.spec.secrets?.issued === undefined)
   );
+}
+
+/** Whether the fact has other dependencies than the log, by which a prune orders its deletes. */
+function changesOrder(run: DecidedStep, { depends_on: order = [] }: ProviderFact): boolean {
+  const logged = ownEntry(run);
+  // An account's key is left alone, because its newest fact tells its age.
+  if (logged === null || run.item.spec.secrets?.issued !== undefined) return false;
+  return !jsonEquals(order, logged.dependsOn?.toSorted() ?? []);
 }
 
 /** Whether the log has the step's former name, or its removed `protect: false`. */
@@ -367,6 +376,13 @@ export function onlyRefreshesClaim(run: DecidedStep & Pick<PlannedStep, 'facts'>
 export function onlyRecordsName(run: DecidedStep & Pick<PlannedStep, 'facts'>): boolean {
   const claim = run.held === null && onlyRefreshesClaim(run) ? ownEntry(run) : null;
   return claim?.step != null && claim.playbook === run.item.playbook && claim.step !== localAddress(run.item.step);
+}
+
+/** Whether the step's fact only refreshes the claim, and has a dependency that the log lacks. */
+export function onlyRecordsOrder(run: DecidedStep & Pick<PlannedStep, 'facts'>): boolean {
+  const claim = run.held === null && onlyRefreshesClaim(run) ? ownEntry(run) : null;
+  const isNew = (urn: string) => claim?.dependsOn?.includes(urn) !== true;
+  return claim?.step === localAddress(run.item.step) && ownFact(run.facts)?.depends_on?.some(isNew) === true;
 }
 
 export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {

@@ -287,12 +287,17 @@ function recordOffer(plan: Plan, options: PlanOptions): readonly NextStep[] {
     steps.length === 0 ? [] : `${count(steps.length, noun)} (${shortList(steps.map(({ address }) => address))})`;
   const records = [
     named(renamedSteps(plan), 'renamed step'),
+    named(reorderedSteps(plan), 'reordered step'),
     named(interruptedSteps(plan), 'interrupted request'),
   ].flat();
   if (records.length === 0 || plan.digest === null) return [];
   const what = escapeText(`${records.join(', and ')}, with no cloud change`);
   // A pipeline's comment drops the command with its label.
   return [{ label: `This plan records ${what}.` }, ...confirmationSteps(plan, options)];
+}
+
+function reorderedSteps({ command, steps }: Plan): readonly PlanStep[] {
+  return command === 'plan' ? steps.filter(({ recordsOrder }) => recordsOrder) : [];
 }
 
 function interruptedSteps({ steps }: Plan): readonly PlanStep[] {
