@@ -26,6 +26,7 @@ import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { placeNames } from '../ownership/place-names.ts';
 import { type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
+import { withLateWarnings } from '../plan/decide/unknown-results.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts, NotApplied } from '../plan/engine-ports.ts';
@@ -229,7 +230,7 @@ async function execute(apply: PlannedApply, plan: Plan): Promise<Executed> {
     for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
     const asPlanned = shown.get(address);
     if (asPlanned === undefined) return;
-    const known = withKnownValues(withPolicyWarnings(asPlanned, run), run, results);
+    const known = withKnownValues(withLateWarnings(withPolicyWarnings(asPlanned, run), run), run, results);
     const step = showApplied(withoutFinishedRestart(known, run, end), end, urn);
     outcomes.set(address, { ...step, asPlanned: { dangers: asPlanned.dangers, diagnostics: asPlanned.diagnostics } });
     ports.emit({ type: 'step_outcome', step });

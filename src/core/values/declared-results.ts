@@ -47,6 +47,12 @@ export function atOtherPath(reference: Reference, path: string): Reference {
   return expecting({ ...reference, path }, LIKELY.get(reference));
 }
 
+/** Another object for the same result, which keeps its declared and likely values. */
+export function copyOf(reference: Reference): Reference {
+  const [copy, read] = [atOtherPath(reference, reference.path), DECLARED.get(reference)];
+  return read === undefined ? copy : declaring(copy, read);
+}
+
 /** Fills in the declared results, and the templates that need no others. */
 export function withDeclared(value: Value): Value {
   if (isKnown(value)) return value;

@@ -414,7 +414,22 @@ function resolveUnknown(value: Unknown, lookup: ReferenceLookup, evaluate: Templ
   return parts.every((part) => typeof part === 'string') ? parts.join('') : unknownOf(parts);
 }
 
+const CONVERSIONS = new WeakMap<Reference, (found: Json) => Json>();
+
+/** Makes `copy` give the value of `original`, passed through `convert`. */
+export function convertedBy(copy: Reference, original: Reference, convert: (found: Json) => Json): Reference {
+  const earlier = CONVERSIONS.get(original);
+  CONVERSIONS.set(copy, earlier === undefined ? convert : (found) => convert(earlier(found)));
+  return copy;
+}
+
 export function readReference(ref: Reference, lookup: ReferenceLookup): Json | undefined {
+  const found = readResult(ref, lookup);
+  const convert = CONVERSIONS.get(ref);
+  return found === undefined || convert === undefined ? found : convert(found);
+}
+
+function readResult(ref: Reference, lookup: ReferenceLookup): Json | undefined {
   if (ref.tailOf === undefined) return lookup(ref);
   const name = lookup({ address: ref.address, path: ref.tailOf });
   return typeof name === 'string' ? name.slice(name.lastIndexOf('/') + 1) : undefined;

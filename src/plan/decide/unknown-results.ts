@@ -3,6 +3,7 @@
 
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
 import { elementsOn, isAtOrBelow, isPosition, isRelated, memberAt } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import {
@@ -17,6 +18,7 @@ import {
   unknownsIn,
   type ValueObject,
 } from '../../core/values/value.ts';
+import { lateInputWarnings } from '../../playbook/modules/late-inputs.ts';
 import { lateWarnings } from '../../playbook/render/deferred-templates.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { lateIdentities } from '../prepare/awaited-reads.ts';
@@ -99,12 +101,24 @@ export function changedEarlyRead({ step }: PreparedStep, results: Results): Diag
 
 /**
  * Adds to the step the warnings from its templates that use other steps' results, such as a warning about a misspelt
- * attribute. Such a template warns only once those results are known, so the apply calls this again. No warning is
- * added twice.
+ * attribute, or about a module's input. Such a template warns only once those results are known, so the apply calls
+ * this again. No warning is added twice.
  */
 export function noteLateWarnings(run: StepRun): void {
-  for (const warning of lateWarnings(run.item.declaration.desired))
-    if (!run.diagnostics.some((one) => detailText(one) === detailText(warning))) run.note(warning);
+  for (const warning of untoldWarnings(run, run.diagnostics)) run.note(warning);
+}
+
+/** The planned step for the apply's report, with such warnings as the plan could not give yet. */
+export function withLateWarnings(shown: PlanStep, run: StepRun): PlanStep {
+  const late = untoldWarnings(run, shown.diagnostics).map((warning) => run.locate(warning));
+  return late.length === 0 ? shown : { ...shown, diagnostics: [...shown.diagnostics, ...late] };
+}
+
+function untoldWarnings({ item: { step, declaration } }: StepRun, told: readonly Diagnostic[]): readonly Diagnostic[] {
+  const ofInputs = lateInputWarnings([declaration.desired, step.earlyReads?.written ?? null]);
+  const all = [...lateWarnings(declaration.desired), ...ofInputs];
+  const hasDetailOf = (warning: Diagnostic) => (one: Diagnostic) => detailText(one) === detailText(warning);
+  return all.filter((warning, at) => !told.some(hasDetailOf(warning)) && all.findIndex(hasDetailOf(warning)) === at);
 }
 
 /**

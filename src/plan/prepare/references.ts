@@ -7,6 +7,7 @@ import {
   failure,
   type SourcePosition,
   shortList,
+  throwErrors,
 } from '../../core/diagnostics.ts';
 import type { InputProblem } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -25,6 +26,7 @@ import {
   unknownsIn,
   type Value,
 } from '../../core/values/value.ts';
+import { checkLateInputs } from '../../playbook/modules/late-inputs.ts';
 
 /** The data that other steps can refer to as `steps.<address>`. */
 export interface StepResult {
@@ -49,9 +51,12 @@ export type Results = (address: string) => StepResult | undefined;
 
 /**
  * Fills in each reference in `value` whose result is known by now, and leaves the others unknown. Throws
- * DiagnosticError, with the reference's position, if a reference can't be resolved.
+ * DiagnosticError, with the reference's position, if a reference can't be resolved. It also throws if a module's
+ * boolean input turns out to be none.
  */
 export function resolveReferences(step: Step, value: Value, results: Results): Value {
+  const refused = checkLateInputs(value, (ref) => lookUp(results(ref.address), ref));
+  throwErrors(refused.map((found) => ({ ...found, address: step.address })));
   const resolve = (part: Reference | DeferredTemplate) => {
     let hasHidden = false;
     const watched: Results = (address) => {

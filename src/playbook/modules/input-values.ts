@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { EXAMPLE_PLACES, isPlaceKey } from '../../core/steps/common-keys.ts';
 import { type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
@@ -12,10 +12,12 @@ import { unlessFailing } from '../template/expression.ts';
 import type { Known } from '../template/known-values.ts';
 import { type Passed, PassedError } from '../template/passed-template-text.ts';
 import { Missing } from '../template/path-lookup.ts';
+import { awaitedBy } from '../template/pending-values.ts';
 import { secretOf, sourcesIn } from '../template/secret-propagation.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
-import { child, nodeAt, type TreeNode } from '../yaml/tree.ts';
-import { conform, type DeclaredInput, hasSecret, type InputCheck, placeholderFor } from './inputs.ts';
+import { child, nodeAt, positionOf, type TreeNode } from '../yaml/tree.ts';
+import { conform, type DeclaredInput, hasSecret, type InputCheck, type InputSpec, placeholderFor } from './inputs.ts';
+import { checkedLater, type LateInput } from './late-inputs.ts';
 
 /** The `with` of a step that uses a module. */
 export interface Arguments {
@@ -76,11 +78,16 @@ export class InputValues implements InputSource {
     if (value === undefined || node === null) return input && this.#missing(input, variables);
     const findings = this.#of.findings.apart();
     const placeOf = (keys: Keys) => nodeAt(node, keys.slice(1));
+    const detailOf = (keys: Keys, problem: string) =>
+      `The input "${placeText({ [name]: value }, keys)}"${given ? ` of ${given.use}` : ''} ${problem}.`;
+    const diagnose: LateInput['diagnose'] = (keys, problem, severity) => {
+      const [source, hint] = [positionOf(placeOf(keys)), severity === 'error' ? COMPARE_IT : CONVERT_IT];
+      return diagnostic('INVALID_VALUE', detailOf(keys, problem), { severity, source, hint });
+    };
     const check: InputCheck = {
-      report: (keys, code, problem, hint) => {
-        const what = `The input "${placeText({ [name]: value }, keys)}"${given ? ` of ${given.use}` : ''}`;
-        findings.add(code, `${what} ${problem}.`, placeOf(keys), { hint });
-      },
+      report: (keys, code, problem, hint) => findings.add(code, detailOf(keys, problem), placeOf(keys), { hint }),
+      later: (part, spec, keys) =>
+        checkedLater(part, { spec, keys, diagnose, fallback: () => plainDefault(spec, keys, variables) }),
       seal: (part, keys) => mapLeaves(part, (leaf, below) => seal(leaf, below, variables), keys),
       isUntyped: (keys) => isFromSet(placeOf(keys)),
     };
@@ -137,6 +144,16 @@ export class InputValues implements InputSource {
     findings.add('MISSING_KEY', detail, place, { hint });
     return new PassedError(findings.list(), place);
   }
+}
+
+const COMPARE_IT = "compare the result in `with`, as in `{{ RESULT == 'yes' }}`";
+const CONVERT_IT = 'correct that value, or convert it with a filter in `with`';
+
+/** A result can stand for no default that is secret, or that waits for another result. */
+function plainDefault(spec: InputSpec, [name = '', ...below]: Keys, variables: Variables): Rendered | undefined {
+  if (spec.default === undefined || hasSecret(spec)) return undefined;
+  const value = below.length === 0 ? unlessFailing(() => variables.written(name)) : (spec.default as Rendered);
+  return value === undefined || sourcesIn(value).length > 0 || awaitedBy(value).length > 0 ? undefined : value;
 }
 
 /** The variables of the environment, and other secrets, that a part of an input is made from. */

@@ -14,6 +14,7 @@ import {
   jsonEquals,
   lazily,
   scalarText,
+  type Unknown,
   type Value,
 } from '../../core/values/value.ts';
 import { outlineOf } from '../render/deferred-templates.ts';
@@ -148,11 +149,13 @@ export interface InputCheck {
   report(keys: Keys, code: Code, problem: string, hint: string | null): void;
   /** Makes secrets of a value that is declared `secret`. */
   seal(value: Rendered, keys: Keys): Rendered;
+  /** Leaves the check of an unknown value until it is known. */
+  later(value: Unknown, spec: InputSpec, keys: Keys): Unknown;
   /** A command line has no types, so `--set id=123` may mean a string. */
   isUntyped(keys: Keys): boolean;
 }
 
-/** The value with its properties' defaults and its secrets. What is known only after apply can't be checked. */
+/** The value with its properties' defaults and its secrets. */
 export function conform(given: Rendered, spec: InputSpec, keys: Keys, check: InputCheck): Rendered {
   if (given === null && spec.default === null) return null;
   // A loop can open a waiting list or map, so its secret members must be sealed here.
@@ -165,7 +168,8 @@ export function conform(given: Rendered, spec: InputSpec, keys: Keys, check: Inp
     check.report(keys, 'INVALID_VALUE', `must be ${expected}${found}`, isHidden ? null : hintFor(plain, spec));
     return value;
   }
-  return conformMembers(spec.secret ? check.seal(value, keys) : value, spec, keys, check);
+  const checked = isUnknown(value as Value) ? check.later(value as Unknown, spec, keys) : value;
+  return conformMembers(spec.secret ? check.seal(checked, keys) : checked, spec, keys, check);
 }
 
 function converted(given: Rendered, { type }: InputSpec, isUntyped: () => boolean): Rendered {
@@ -176,7 +180,7 @@ function converted(given: Rendered, { type }: InputSpec, isUntyped: () => boolea
 }
 
 /** The first expectation that a value does not meet. */
-function unmet(value: Json, spec: InputSpec): string | null {
+export function unmet(value: Json, spec: InputSpec): string | null {
   const { type, minimum = -Infinity, maximum = Infinity } = spec;
   if (!TYPES[type].accepts(value)) return TYPES[type].noun;
   const choices = spec.enum?.map((choice) => converted(choice as Json, spec, () => true) as Json);

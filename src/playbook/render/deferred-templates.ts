@@ -10,6 +10,7 @@ import {
   DeferredTemplate,
   deferred,
   isUnknown,
+  type Json,
   lazily,
   mapMembers,
   OMITTED,
@@ -72,6 +73,7 @@ interface Deferral {
 const DEFERRALS = new WeakMap<DeferredTemplate, Deferral>();
 /** By the value that `defer` gave. The outline is made on demand, and only once. */
 const OUTLINES = new WeakMap<object, () => Rendered | undefined>();
+const CONVERSIONS = new WeakMap<DeferredTemplate, (value: Rendered) => Rendered>();
 const WARNINGS = new WeakMap<Deferral, readonly Diagnostic[]>();
 
 /** The warnings of the deferred templates in a value, from when each was last evaluated. */
@@ -95,6 +97,28 @@ export function defer(deferral: Deferral): Rendered {
  */
 export function outlineOf<T extends Operand | undefined>(value: T): T | Rendered {
   return OUTLINES.get(value as object)?.() ?? value;
+}
+
+/** A waiting template whose value passes through `convert`. So do its outline, and a value that is known in part. */
+export function convertedTemplate(
+  given: Unknown,
+  refs: readonly Reference[],
+  convert: (value: Rendered) => Rendered,
+): Unknown {
+  const { template } = given;
+  if (template === null) return given;
+  const later = (results: ReferenceLookup) => {
+    const value = template.evaluate(results);
+    return value === undefined ? value : (withoutDecimals(convert(value)) as Json);
+  };
+  const waiting = new DeferredTemplate(template, later, () => piecesIn(given));
+  const [deferral, earlier] = [DEFERRALS.get(template), CONVERSIONS.get(template)];
+  if (deferral) DEFERRALS.set(waiting, deferral);
+  CONVERSIONS.set(waiting, earlier ? (value) => convert(earlier(value)) : convert);
+  const value = deferred(waiting, refs);
+  const outlined = lazily(() => ({ value: outlineOf(given) === given ? undefined : convert(outlineOf(given)) }));
+  OUTLINES.set(value, () => outlined().value);
+  return value;
 }
 
 function outline(deferral: Deferral): Rendered | undefined {
@@ -298,7 +322,9 @@ function fill(pending: Rendered, results: ReferenceLookup): Rendered {
   const deferral = template && DEFERRALS.get(template);
   if (deferral) {
     const value = evaluateInPart(deferral, results);
-    return value === undefined ? pending : value;
+    if (value === undefined) return pending;
+    const convert = CONVERSIONS.get(template);
+    return convert ? convert(value) : value;
   }
   const value = withMarks(resolveValue(pending as Value, results, (inner) => inner.evaluate(results)));
   const read = readerOf(pending);

@@ -1,0 +1,162 @@
+// A module's input that comes from another step is converted, defaulted and checked once it is known. Until then it
+// keeps its form, because providers and digests read that. So the check travels with copies of its references.
+
+import { type Diagnostic, DiagnosticError, isError, shortList } from '../../core/diagnostics.ts';
+import { isCollection, type Rendered, type RenderedObject } from '../../core/secrets/secret.ts';
+import { type Keys, memberAt } from '../../core/value-paths.ts';
+import { copyOf } from '../../core/values/declared-results.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
+import {
+  convertedBy,
+  isJsonObject,
+  isKnown,
+  isUnknown,
+  type Json,
+  OMITTED,
+  type Reference,
+  type ReferenceLookup,
+  referencesIn,
+  referenceText,
+  resolveValue,
+  type Unknown,
+  unknownOf,
+  type Value,
+} from '../../core/values/value.ts';
+import { convertedTemplate } from '../render/deferred-templates.ts';
+import { NAMED_STEPS } from '../template/doubled-names.ts';
+import { withoutDecimals } from '../template/known-values.ts';
+import { readerOf } from '../template/path-lookup.ts';
+import { type InputSpec, unmet } from './inputs.ts';
+
+/** An input, or a part of one. */
+export interface LateInput {
+  readonly spec: InputSpec;
+  /** They start with the input's name. */
+  readonly keys: Keys;
+  /** The value for null. Undefined if there is none, or if it is secret or unknown itself. */
+  fallback(): Rendered | undefined;
+  diagnose(keys: Keys, problem: string, severity: 'error' | 'warning'): Diagnostic;
+}
+
+interface Check {
+  readonly input: LateInput;
+  readonly value: Unknown;
+  /** From the last time that the value was known. */
+  warnings: readonly Diagnostic[];
+}
+
+/** A reference has several checks if one module passes its input on to another. */
+const CHECKS = new WeakMap<Reference, readonly Check[]>();
+
+/** The same unknown value, which is converted when it is resolved, and which `checkLateInputs` finds. */
+export function checkedLater(given: Unknown, input: LateInput): Unknown {
+  // An entry of a loop's results is an object, and a copy would lack its reader.
+  if (readerOf(given) !== undefined) return given;
+  const convert = (value: Rendered) => conformed(value, input);
+  const isWhole = given.parts?.length === 1;
+  const copies = new Map(
+    given.refs.map((ref) => {
+      const copy = copyOf(ref);
+      const named = NAMED_STEPS.get(ref);
+      if (named !== undefined) NAMED_STEPS.set(copy, named);
+      return [ref, convertedBy(copy, ref, (found) => (isWhole ? (withoutDecimals(convert(found)) as Json) : found))];
+    }),
+  );
+  const copied = (ref: Reference) => copies.get(ref) ?? ref;
+  const value =
+    given.parts === null
+      ? convertedTemplate(given, given.refs.map(copied), convert)
+      : unknownOf(given.parts.map((part) => (typeof part === 'string' ? part : copied(part))));
+  const check: Check = { input, value, warnings: [] };
+  for (const [ref, copy] of copies) CHECKS.set(copy, [...(CHECKS.get(ref) ?? []), check]);
+  return value;
+}
+
+function partOf(input: LateInput, key: string, spec: InputSpec, hasDefault: boolean): LateInput {
+  const fallback = () => (hasDefault && !spec.secret ? (spec.default as Rendered | undefined) : undefined);
+  return { spec, keys: [...input.keys, key], fallback, diagnose: input.diagnose };
+}
+
+/** The value with its defaults and conversions. It keeps whatever does not fit the declaration. */
+function conformed(given: Rendered, input: LateInput): Rendered {
+  const { type, items, properties } = input.spec;
+  const value = given === null || given === OMITTED ? (input.fallback() ?? given) : given;
+  if (isUnknown(value as Value)) return checkedLater(value as Unknown, input);
+  if (!isCollection(value)) return withoutLoss(value, type);
+  if (Array.isArray(value))
+    return items ? value.map((item, at) => conformed(item, partOf(input, String(at), items, false))) : value;
+  if (properties === undefined || value === OMITTED || readerOf(value) !== undefined) return value;
+  const members = Object.entries(properties).flatMap(([key, spec]) => {
+    const part = partOf(input, key, spec, true);
+    const member = memberAt(value, [key]);
+    return member === undefined && part.fallback() === undefined ? [] : [[key, conformed(member ?? null, part)]];
+  });
+  return { ...(value as RenderedObject), ...Object.fromEntries(members) };
+}
+
+/** "007" stays a string, and so does an id with more digits than a number holds. */
+function withoutLoss(value: Rendered, type: InputSpec['type']): Rendered {
+  if (type === 'string' && typeof value === 'number') return String(value);
+  if (type === 'boolean' && (value === 'true' || value === 'false')) return value === 'true';
+  const isNumeric = type === 'number' || type === 'integer';
+  if (!isNumeric || typeof value !== 'string' || !/^-?\d+(\.\d+)?$/.test(value)) return value;
+  const number = Number(value);
+  return String(number) === value && Math.abs(number) <= Number.MAX_SAFE_INTEGER ? number : value;
+}
+
+function checksIn(value: Value): ReadonlySet<Check> {
+  return new Set(referencesIn(value).flatMap((ref) => CHECKS.get(ref) ?? []));
+}
+
+/** Checks the inputs that `value` is made from, as far as they are known. Returns the errors, and keeps the warnings. */
+export function checkLateInputs(value: Value, results: ReferenceLookup): readonly Diagnostic[] {
+  return [...checksIn(value)].flatMap((check) => {
+    const known = knownValueOf(check.value, results);
+    if (known === undefined) return [];
+    const sources = shortList([...new Set(check.value.refs.map(referenceText))]);
+    const found = mismatches(known, check.input, `Its value comes from ${sources}`);
+    check.warnings = found.filter((one) => !isError(one));
+    return found.filter(isError);
+  });
+}
+
+/** The warnings of the inputs that `value` is made from. */
+export function lateInputWarnings(value: Value): readonly Diagnostic[] {
+  return [...checksIn(value)].flatMap(({ warnings }) => warnings);
+}
+
+function knownValueOf(value: Unknown, results: ReferenceLookup): Json | undefined {
+  try {
+    const resolved = resolveValue(value, results, (template) => template.evaluate(results));
+    return isKnown(resolved) ? resolved : undefined;
+  } catch (error) {
+    // The step reports that error if it needs the value.
+    if (error instanceof DiagnosticError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Only a boolean's mismatch is an error: any string would count as true. Older releases passed the others on, and
+ * playbooks rely on that. No message quotes the value, which may be one that reports hide.
+ */
+function mismatches(value: Json | undefined, input: LateInput, origin: string): readonly Diagnostic[] {
+  const { spec, keys } = input;
+  const report = (problem: string) => [
+    input.diagnose(keys, `${problem}. ${origin}`, spec.type === 'boolean' ? 'error' : 'warning'),
+  ];
+  if (value === undefined || value === OMITTED) return spec.default === undefined ? report('is required') : [];
+  if ((value === null && spec.default === null) || (typeof value === 'string' && holdsHidden(value))) return [];
+  const expected = unmet(value, spec);
+  if (expected !== null) return report(`must be ${expected}`);
+  const { items, properties } = spec;
+  const below = (member: Json | undefined, key: string, inner: InputSpec) =>
+    mismatches(member, partOf(input, key, inner, false), origin);
+  if (Array.isArray(value)) return items ? value.flatMap((item, at) => below(item, String(at), items)) : [];
+  if (!isJsonObject(value) || properties === undefined) return [];
+  const undeclared = Object.keys(value).filter((key) => !Object.hasOwn(properties, key));
+  return [
+    ...(undeclared.length === 0 ? [] : report(`does not declare ${shortList(undeclared)}`)),
+    ...Object.entries(properties).flatMap(([key, inner]) => below(memberAt(value, [key]), key, inner)),
+  ];
+}
