@@ -169,6 +169,7 @@ function readAgain(run: StepRun, { fact }: StepEnd): Promise<Observation> {
       checksUndeclared: false,
       storesNewKey: false,
       remadeVersion: undefined,
+      isUnwrittenPart: false,
       readsAlone: true,
     });
 }

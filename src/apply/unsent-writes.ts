@@ -1,6 +1,7 @@
 // A planned write ends well only if a request has left for it, or if a read and a row of `REASONS` show that it needs
 // none. A provider's word is not enough for either.
 
+import { appearedSincePlan } from '../core/changes/changed-since-plan.ts';
 import { isModifier } from '../core/changes/differences.ts';
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
@@ -159,9 +160,7 @@ function fieldNames({ before }: Unsent): string {
 
 /** The error of a create whose resource has appeared, and may lack the step's write-only values. */
 export function metOthersResource(run: StepRun): Diagnostic {
-  const detail =
-    "the plan wanted to create this resource, but it exists by now. No read shows whether it has the step's write-only values, such as a password. It was not touched.";
-  return run.locate(diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' }));
+  return run.locate(appearedSincePlan());
 }
 
 function notSent(change: string): WriteResult {

@@ -330,7 +330,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     pendingOperation: resumed(run)?.operationName ?? null,
     // Under `exec`, each step is read just before its write, so no dependency can have changed since that read.
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),
-    isBuiltInPart: comesWithContainer(run),
+    isBuiltInPart: comesWithContainer(run) || run.isUnwrittenPart,
     goesWithContainer: containerToGo(execution, run) !== undefined,
     isAbsentByList: isAbsentByList(run),
     wasJustAbsent: () => wasJustAbsent(execution, run),

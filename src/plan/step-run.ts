@@ -150,6 +150,7 @@ export type ObservedStep = DeclaredStep &
     | 'owned'
     | 'recorded'
     | 'deletedId'
+    | 'isUnwrittenPart'
     | 'provider'
     | 'observation'
     | 'observedAt'
@@ -220,6 +221,8 @@ export class StepRun {
   dependencies: readonly StepRun[] = [];
   emptyValues: Target['emptyValues'];
   remadeVersion: Target['remadeVersion'];
+  /** See facts/unwritten-parts.ts. */
+  isUnwrittenPart = false;
   /**
    * True if the resource's name waits for a read step that only the apply sends. The plan then can't tell whether the
    * resource exists.
@@ -449,6 +452,7 @@ export class StepRun {
       deletedId: this.deletedId,
       storesNewKey: this.storesNewKey,
       remadeVersion: this.remadeVersion,
+      isUnwrittenPart: this.isUnwrittenPart,
       stackUrns: () => urnsOfStack(this.ownership.model, this.stack),
       dependencies: () => this.plannedDependencies,
     };

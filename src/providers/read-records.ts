@@ -63,6 +63,8 @@ export interface Target {
    * Has their creation times, as far as they are known.
    */
   readonly remadeVersion?: FieldDiff | undefined;
+  /** The resource is a built-in part that has never got its step's write-only values. So the step sends them. */
+  readonly isUnwrittenPart?: boolean | undefined;
   /**
    * How to judge a declared empty value that the resource lacks, and that the log says nothing about. It is `unsent` if
    * the resource was there before its step, and was sent if a step has `created` it. `exec` leaves them `untracked`.

@@ -82,6 +82,15 @@ export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
   return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
 }
 
+/** The error for a create with a write-only value, such as a password, that meets somebody else's resource. */
+export function appearedSincePlan(): Diagnostic {
+  const detail =
+    "the plan wanted to create this resource, but it exists by now. No read shows whether it has the step's write-only values, such as a password. It was not touched.";
+  const hint =
+    'Plan again. If that plan shows no update, apply it, and then raise the step\'s "revision" to send them.';
+  return diagnostic('STALE', detail, { hint });
+}
+
 /**
  * A `STALE` error if the `live` UID shows that the planned resource was recreated out of band, else null. Writers check
  * this just before they delete or empty a resource, even if they have not waited.

@@ -179,6 +179,10 @@ export const GOOGLE = {
     'A field is not read back',
     "Google never returns this field, so a plan compares your value with the last applied one. If the value is a secret, the plan can't compare it at all.",
   ),
+  REPLACES_PASSWORD: warn(
+    'The update replaces any password that was set by hand',
+    "Google creates some resources with their container, such as the user `postgres` of a Cloud SQL instance. A stack has created the container, and no apply has sent this step's password since. Google never returns a password, so the plan can't tell whether somebody has set one.",
+  ),
   NEWER_VERSION: warn(
     'The secret has a newer version',
     'Somebody added a version to the secret after this step added its own. Applications that read `latest` get the newer version. Steps that refer to this step still get the older one.',

@@ -233,6 +233,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   BILLING_DISABLED: 'Reopen the billing account, or link the project to another account.',
   BILLING_LINKED: 'If you undelete the project later, link its billing account again.',
   WRITE_ONLY: 'To send the field again, give the step a new `revision`, such as `revision: 2`.',
+  REPLACES_PASSWORD: 'Apply, and give the new password to whoever uses the old one. To keep the old one, take the password out of the step.',
   NEWER_VERSION: 'Find out who added the version. To make your step\'s value the latest version again, raise the step\'s `revision`.',
   FIELD_DROPPED: 'To clear the field, declare it as `null`, apply with `--prune`, or set `dropped_fields: clear`. To leave it to others, name it in `create_only`.',
   FIELD_MAY_BE_FIXED: 'If Google refuses the update, undo the change or plan with `--replace <step>`.',

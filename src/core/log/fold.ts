@@ -1,5 +1,5 @@
 import { compareText } from '../graph.ts';
-import type { CreationMark } from '../steps/creation-mark.ts';
+import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
 import {
   type Authority,
@@ -50,6 +50,8 @@ export interface Owned {
   readonly isAdoption?: true | undefined;
   /** `baselineAsCreated` at the time of the claim's first adoption, or false if it had none. */
   readonly baselineBeforeAdoption?: Baseline | false | undefined;
+  /** Says that a stack created the resource, where an adoption or a handover has overwritten `origin`. See `wasCreated`. */
+  readonly createdAs?: Created | undefined;
   /**
    * The stack created the resource while the stack was ephemeral, and no other stack has claimed the resource since.
    */
@@ -71,6 +73,9 @@ export interface Owned {
    */
   readonly protect?: boolean | undefined;
 }
+
+/** The UID of a resource that a stack has created, or true if it has none. */
+type Created = CreationMark | true;
 
 /** The claims that other stacks have, or had, on a resource. */
 export interface Sharing {
@@ -124,6 +129,18 @@ export function isMade(owned: Owned): boolean {
   return owned.sharing?.wasMade === true || claimsOn(owned).some((claim) => originOf(claim) !== 'found');
 }
 
+/** Whether a stack of the log has created or restored this very resource, whoever has adopted it since. */
+export function wasCreated(owned: Owned): boolean {
+  return createdAsOf(owned) !== undefined;
+}
+
+/** The `createdAs` that a later claim on the entry's resource inherits. */
+export function createdAsOf(owned: Owned | undefined): Created | undefined {
+  const isThisOne = ({ origin, createdAs, creationMark }: Owned) =>
+    origin === 'created' || createdAs === true || (createdAs !== undefined && !isOtherMark(createdAs, creationMark));
+  return claimsOn(owned).some(isThisOne) ? (owned?.creationMark ?? true) : undefined;
+}
+
 /**
  * The protection that several claims give together: true if any claim has `protect: true`, false if all have
  * `protect: false`, and otherwise undefined, so that the kind's default applies.
@@ -144,7 +161,8 @@ export type Leaving = Pick<ProviderFact, 'stack' | 'origin' | 'shared'>;
 export function withoutClaim(owned: Owned, { stack, origin = 'found', shared = false }: Leaving): Owned | undefined {
   const { former, wasMade, isStated } = owned.sharing ?? UNSHARED;
   const ending = claimsOn(owned).filter((claim) => claim.stack === stack);
-  const rest = claimsOn(owned).filter((claim) => claim.stack !== stack);
+  const createdAs = createdAsOf(owned);
+  const rest = claimsOn(owned).flatMap((claim) => (claim.stack === stack ? [] : { ...claim, createdAs }));
   if (!shared) return entryWith(rest, { former, wasMade, isStated });
   const heirs = rest.map((claim) => ({
     ...claim,
@@ -211,8 +229,8 @@ export function urnsOfStack(model: OwnershipModel, stack: string): readonly stri
   return [...forStack(model, stack).owned.keys()];
 }
 
-/** The fact that ended an ownership. A resource that was only given up keeps its former keys for its next owner. */
-type Tombstone = ProviderFact & Pick<Owned, 'formerKeys'>;
+/** The fact that ended an ownership. A resource that was only given up keeps its history for its next owner. */
+type Tombstone = ProviderFact & Pick<Owned, 'formerKeys' | 'createdAs' | 'creationMark'>;
 
 /** Which stack owns which resource, as computed from the log's facts. For each URN the newest fact wins. */
 export interface OwnershipModel {
@@ -308,18 +326,36 @@ function endOwnership(model: MutableModel, fact: ProviderFact): void {
   if (rest !== undefined) model.owned.set(fact.urn, rest);
   else {
     model.owned.delete(fact.urn);
-    const formerKeys = fact.forgotten === true ? formerKeysOf({ lastDesired: fact.desired }, before) : undefined;
-    model.tombstones.set(fact.urn, formerKeys === undefined ? fact : { ...fact, formerKeys });
+    model.tombstones.set(fact.urn, fact.forgotten === true ? withHistory(fact, before) : fact);
   }
+}
+
+function withHistory(fact: ProviderFact, owned: Owned | undefined): Tombstone {
+  const formerKeys = formerKeysOf({ lastDesired: fact.desired }, owned);
+  const [createdAs, creationMark] = [createdAsOf(owned), owned?.creationMark];
+  return {
+    ...fact,
+    ...(formerKeys && { formerKeys }),
+    ...(createdAs && { createdAs }),
+    ...(creationMark && { creationMark }),
+  };
 }
 
 function assertOwnership(model: MutableModel, fact: ProviderFact): void {
   const before = model.owned.get(fact.urn);
   const history = before ?? historyBeforeClaim(model, fact);
+  const createdAs = inheritedCreation(model, fact);
   model.tombstones.delete(fact.urn);
   const isUnshared = before === undefined || (before.stack === fact.stack && before.sharing === undefined);
   const entry = isUnshared && fact.shared !== true ? claimOf(fact, before) : sharedEntry(model, fact);
-  model.owned.set(fact.urn, withFormerKeys(entry, history));
+  model.owned.set(fact.urn, withFormerKeys(createdAs === undefined ? entry : { ...entry, createdAs }, history));
+}
+
+/** An ensure only passes `createdAs` on, because a fold may skip the ensure before it. */
+function inheritedCreation({ owned, tombstones }: OwnershipModel, fact: ProviderFact): Created | undefined {
+  const before = owned.get(fact.urn) ?? owned.get(fact.renamed_from ?? '');
+  if (before === undefined) return tombstones.get(fact.urn)?.createdAs;
+  return fact.verb === 'adopt' && fact.origin !== 'created' ? createdAsOf(before) : before.createdAs;
 }
 
 /** The resource under its former URN, or as its last owner gave it up. */
@@ -388,6 +424,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
     baselineBeforeAdoption: baselineBeforeAdoption(fact, before),
+    createdAs: undefined,
     isEphemeral: fact.ephemeral || undefined,
     creationMark: fact.creation_mark,
     authoritative: fact.authoritative,

@@ -321,7 +321,10 @@ export type Observation =
        * caller must compare `id` with the id in the log.
        */
       readonly byName?: boolean;
-      /** It carries a marker that only this step's create can have given it, so it never counts as found. */
+      /**
+       * It never counts as found: it carries a marker that only this step's create can have given it, or it is a
+       * built-in part that gets its first write.
+       */
       readonly isMadeByStep?: true;
       /**
        * The UID, which tells the resource from one that was recreated out of band. Unset if the cloud gives none, or if
@@ -509,6 +512,8 @@ export interface ResourceTraits {
   readonly endsWithContainer: boolean;
   /** Some resources of the type come and go with their container, as the catalogue's `isBuiltInPart` tells by name. */
   readonly mayBeBuiltInPart: boolean;
+  /** The cloud also deletes such a part alone, as it does a database's default user. */
+  readonly canDeleteBuiltIn?: boolean;
   /** The resource only points at another one, as a DNS record does. It runs nothing that an old value could break. */
   readonly onlyPoints: boolean;
   /** An earlier revision of the resource may still have traffic, as with a Cloud Run service. */

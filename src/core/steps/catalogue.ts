@@ -274,7 +274,7 @@ export interface DeletionFacts {
   mayBeInside(inner: Placed): ((outer: Identified) => boolean) | null;
   /**
    * Whether `part` comes and goes with `container`, as the NS record of a zone's apex does. The cloud then refuses to
-   * create or delete it alone.
+   * delete it alone, unless its type has the trait `canDeleteBuiltIn`.
    */
   isBuiltInPart(part: Placed, container: Placed): boolean;
   /** Whether the cloud has no way to delete the step's resource. */

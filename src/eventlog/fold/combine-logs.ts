@@ -2,6 +2,7 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import {
   claimsOn,
   contest,
+  createdAsOf,
   formerPlaybooksOf,
   inheritedBaseline,
   jointProtection,
@@ -164,6 +165,7 @@ function inheriting(newer: Owned, older: Owned): Owned {
     credential: newer.credential ?? older.credential,
     formerPlaybooks: formerPlaybooksOf(newer, older),
     baselineBeforeAdoption: newer.baselineBeforeAdoption ?? inheritedBaseline(newer, older),
+    createdAs: newer.createdAs ?? (newer.origin === 'adopted' ? createdAsOf(older) : older.createdAs),
   };
 }
 

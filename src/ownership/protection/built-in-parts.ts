@@ -1,5 +1,5 @@
-// A built-in part, such as the NS record of a zone's apex, comes and goes with its container. The cloud refuses to
-// delete it alone. So it goes with a container that is deleted, however the stack came to own it, and otherwise stays.
+// A built-in part, such as the NS record of a zone's apex, comes and goes with its container. So it goes with a
+// container that is deleted, however the stack came to own it. implicit-grants.ts says when it may go alone.
 
 import type { ResourceKey } from '../identity/resource-index.ts';
 import type { Related } from './deletion-candidates.ts';

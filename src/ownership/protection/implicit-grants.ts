@@ -1,7 +1,7 @@
 // The cloud creates some grants and enabled APIs together with a new resource, such as a dataset's default grants. A
 // step that declares such a grant records it as found, but that is no reason to keep the dataset. The grant is
 // implicit, and the dataset is its holder: it is deleted with its holder, and never by a request of its own.
-import { isMade, type Owned } from '../../core/log/fold.ts';
+import { isMade, type Owned, wasTakenOver } from '../../core/log/fold.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
 import type { ResourceKey } from '../identity/resource-index.ts';
 import { holdersOfParts } from './built-in-parts.ts';
@@ -41,7 +41,9 @@ function decideWith(
   for (const [part, [holder]] of parts) if (holder !== undefined) implicitGrants.set(part, holder);
   const candidates = deletion.candidates.map((one) => {
     const isAlone = parts.get(deletion.ownership.keyOf(one.owned.urn))?.length === 0;
-    return isAlone ? { ...one, whyUndeletable: one.whyUndeletable ?? phrase('built_in_part') } : one;
+    return isAlone && !mayGoAlone(deletion, one.owned)
+      ? { ...one, whyUndeletable: one.whyUndeletable ?? phrase('built_in_part') }
+      : one;
   });
   const retained = retainedFrom({ ...deletion, candidates }, implicitGrants);
   const goes = (grant: ResourceKey, holder: ResourceKey) => !retained.has(grant) && !retained.has(holder);
@@ -51,6 +53,14 @@ function decideWith(
     new Map([...found].filter(([grant, holder]) => goes(grant, holder))),
     new Map([...parts].map(([part, holders]) => [part, holders.filter((holder) => goes(part, holder))])),
   );
+}
+
+/**
+ * Whether a built-in part follows the usual rules for found and adopted resources. A step that has only set the
+ * password of a default user must not take that user with it.
+ */
+function mayGoAlone({ ownership }: Related, part: Owned): boolean {
+  return ownership.hasTrait(part, 'canDeleteBuiltIn') && wasTakenOver(part);
 }
 
 /** Each found grant or enabled API whose parent the same stack has created and may now delete, with that parent. */

@@ -234,6 +234,8 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (rollout !== null) return `${rollout} Then prune again.`;
   if (mentions(why, 'user_until_update')) return AFTER_UPDATE;
   if (kind === 'needed') return hintToEndNeed(reason, context, item);
+  if (why.key === 'built_in_part' && catalogue.traitsOf(item.spec.resourceType).canDeleteBuiltIn)
+    return advice`To delete it, write a delete step. To keep it unmanaged: ${infra('forget', step.address)}`;
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.deletion.lacksDelete(declaration)))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
   if (kind === 'protected' || kind === 'contained')

@@ -10,15 +10,18 @@ export function comesWithContainer(run: DecidedStep): boolean {
   return isPartOfNew(run, run.dependencies);
 }
 
-/** Whether the resource of a planned create arrives with its new container: as a built-in part, or as a singleton. */
+/**
+ * Whether the resource of a planned create arrives with its new container: as a built-in part, or as a singleton. An
+ * unwritten part's container may be an earlier run's.
+ */
 export function comesWithNewContainer(run: DecidedStep): boolean {
   if (run.change !== 'create') return false;
   const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
-  return comesWithContainer(run) || isPartOfNew(run, containers);
+  return run.isUnwrittenPart || comesWithContainer(run) || isPartOfNew(run, containers);
 }
 
 /** Whether one of `others` creates a resource that has the step's as a built-in part or as a singleton. */
-function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): boolean {
+function isPartOfNew(run: DecidedStep, others: DecidedStep['dependencies']): boolean {
   const { catalogue, step } = run.item;
   const placed = ({ item, urn }: DecidedStep, desired: ValueObject) => ({
     ...item.spec,
@@ -27,6 +30,8 @@ function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): boolean 
   });
   return others.some((other) => {
     if (other.item.step.provider !== step.provider || !CHANGE_TRAITS[other.change].makesResource) return false;
+    // The container's create has met somebody else's resource.
+    if (other.end?.fact?.origin === 'found') return false;
     const results = (address: string) => (address === other.address ? expectedResult(other) : undefined);
     const desired = resolveReferences(step, run.desired, results) as ValueObject;
     return catalogue.deletion.isBuiltInPart(placed(run, desired), placed(other, other.desired));

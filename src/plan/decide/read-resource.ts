@@ -17,6 +17,7 @@ import { hasMovedHere } from '../declared/moved-between-stacks.ts';
 import { isPruning } from '../declared/undeclared-resources.ts';
 import { clearTakenName } from '../deletion/freed-names-and-contents.ts';
 import { remadeVersionOf } from '../facts/secret-versions.ts';
+import { isUnwrittenPart } from '../facts/unwritten-parts.ts';
 import {
   findByNonce,
   type IntentEvidence,
@@ -92,6 +93,7 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   run.entries = named.entries;
   run.emptyValues = named.emptyValues;
   run.remadeVersion = named.remadeVersion;
+  run.isUnwrittenPart = named.isUnwrittenPart === true;
   const resolved = await session.resolve(named);
   if (resolved.kind === 'failed' && isRejectedAuth(run, resolved.why))
     return { kind: 'auth_rejected', why: resolved.why };
@@ -244,6 +246,7 @@ export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean
     stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],
     storesNewKey: run.storesNewKey,
     remadeVersion: remadeVersionOf(run),
+    isUnwrittenPart: isUnwrittenPart(run, openIntents),
     dependencies: () => run.plannedDependencies,
     entries: (sort) =>
       sort === 'former'

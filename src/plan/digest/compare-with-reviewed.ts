@@ -153,7 +153,16 @@ function isExplained(
   const run = plan.steps.get(address);
   if (begun.has(address) && (isHalfDone(filled, now, run) || isRepairOf(filled, now, run))) return true;
   if (affected.has(address) && isRestOfKeyRotation(then, now, run)) return true;
-  return affected.has(address) && jsonEquals(filled, fillIn(asReviewed(plan, address, then, options), late));
+  if (!affected.has(address)) return false;
+  const today = objectOf(fillIn(asReviewed(plan, address, then, options), late));
+  return jsonEquals(filled, today) || isFirstWriteOfPart(filled, today, run);
+}
+
+/** Whether today's update is the reviewed create of a built-in part, whose container an earlier apply has made. */
+function isFirstWriteOfPart(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
+  if (run?.isUnwrittenPart !== true || then['change'] !== 'create' || now['change'] !== 'update') return false;
+  const progress = ['change', 'record', 'id', 'present', 'state', 'actual', 'requests'];
+  return jsonEquals(omit(then, progress), omit(now, progress));
 }
 
 /**

@@ -8,6 +8,7 @@ import { hasOtherId, namesakeOf, type Ownership } from '../../ownership/identity
 import { appliedProtect, hasAppliedProtect } from '../../ownership/protection/protection.ts';
 import type { Creation } from '../../providers/write-records.ts';
 import type { DecidedStep } from '../step-run.ts';
+import { containerOfPart } from './unwritten-parts.ts';
 
 type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade' | 'default_protection'>;
 
@@ -24,6 +25,8 @@ export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared
   if (!isCreate(run)) {
     const [logged, live] = [repeatedFromLog(run, entries), run.live?.creationMark];
     if (run.change === 'adopt') return { ...logged, ...marked(live) };
+    // The logged mark of an unwritten part is that of an earlier container.
+    if (run.isUnwrittenPart) return { ...logged, ...marked(live ?? markInside(containersMark(run))) };
     return { ...marked(logged.creation_mark ?? live ?? markInside(containersMark(run))), ...logged };
   }
   return {
@@ -47,20 +50,25 @@ export function isCreate({ change }: DecidedStep): boolean {
 
 /**
  * The UID, such as the creation time, of a container of the step's resource: for a database, its instance's. Undefined
- * unless the resource can't outlive that container, and the step depends on a step that has created or read it.
+ * unless the resource can't outlive that container, and the step depends on a step that has created or read it. A
+ * built-in part with a secret also takes the mark from the log, so that a later plan notices a new container.
  */
 function containersMark(run: DecidedStep): CreationMark | undefined {
   const { ownership, dependencies } = run;
   const lenders = dependencies.filter(({ item }) => ownership.lendsMark(item.spec, true));
   const ids = lenders.length === 0 ? [] : markingContainers(run);
-  return lenders.flatMap((lender) => {
+  const [lent] = lenders.flatMap((lender) => {
     const made = isCreate(lender) && lender.endedAs('changed') ? lender.end?.fact : null;
     const [id, mark] = made ? [made.resource_id, made.creation_mark] : [lender.liveId, lender.live?.creationMark];
     const depth = ids.indexOf(id ?? '');
     const isOwnMark = mark !== undefined && !isMarkInside(mark);
     const isContainer = depth >= 0 && ownership.mayContain(lender.item.spec, placedOf(run));
     return isContainer && isOwnMark && ownership.lendsMark(lender.item.spec, depth === 0) ? mark : [];
-  })[0];
+  });
+  if (lent !== undefined || run.item.step.secrets === undefined || run.urn === null) return lent;
+  return ownership.hasTrait(run.item.spec, 'mayBeBuiltInPart')
+    ? containerOfPart(ownership, placedOf(run))?.creationMark
+    : undefined;
 }
 
 export function markingContainers(run: DecidedStep): readonly string[] {

@@ -37,6 +37,7 @@ export function newestEntry(run: DecidedStep): Owned | null {
 export interface Author {
   readonly item: Pick<LinkedStep, 'stack' | 'declaration' | 'formerUrn'> & Partial<Pick<LinkedStep, 'catalogue'>>;
   readonly ownership: Ownership;
+  readonly isUnwrittenPart?: boolean;
 }
 
 /**

@@ -14,7 +14,7 @@ import { withRename } from '../facts/step-facts.ts';
 import type { Conclusion, Settlement, StepRun } from '../step-run.ts';
 import { type IntentEvidence, readAsSent } from './trace-operation.ts';
 import { wasAnswered } from './unanswered-creates.ts';
-import { isGone, isMadeByOthers, verdictOn } from './verdicts.ts';
+import { isFirstWriteOfPart, isGone, isMadeByOthers, verdictOn } from './verdicts.ts';
 
 // Settles an open intent: verdicts.ts says whether its request took effect, and this file which facts follow.
 // apply/journal.ts records the conclusion.
@@ -52,6 +52,8 @@ function whenNotApplied(inquiry: Inquiry): Conclusion {
   const isOthers = isMadeByOthers(logged, seen);
   const nothing = { verdict: 'not_applied', exists: isGone(seen) === false, isOthers, facts: [] } as const;
   if (logged.intent.operation !== 'create' || seen.kind !== 'present' || seen.softDeleted) return nothing;
+  // A fact would say that the part has its password.
+  if (isFirstWriteOfPart(inquiry.author, logged, seen)) return nothing;
   const isOurs = wasAnswered(logged) && !isOthers;
   if (keepsLoggedClaim(inquiry, seen, isOurs)) return nothing;
   const fact = { ...factOfWrite(inquiry), desired: seen.change.normalized };

@@ -9,6 +9,7 @@ import type { OperationState } from '../../providers/read-records.ts';
 import type { OperationFinding } from '../../providers/write-records.ts';
 import type { Author } from '../facts/log-entries.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
+import { isUnwritten, placedBy } from '../facts/unwritten-parts.ts';
 import type { Settlement } from '../step-run.ts';
 import type { IntentEvidence } from './trace-operation.ts';
 import { isSomebodyElses } from './unanswered-creates.ts';
@@ -30,6 +31,8 @@ interface Signs {
   readonly outlivesDelete: boolean;
   /** The request was a create, and it did not make the resource of that name. */
   readonly isOthers: boolean;
+  /** The request was the create of a built-in part with a secret. Such a part exists whether or not that arrived. */
+  readonly isOfUnwrittenPart: boolean;
   /** The request stopped the resource for an update, and never started it again. */
   readonly isLeftStopped: boolean;
   /** The request was an update, and its resource no longer exists. */
@@ -55,6 +58,7 @@ const VERDICTS: readonly Row[] = [
   // In these two rows the live resource was recreated out of band, so its values say nothing about the request.
   ['done', ({ outlivesDelete, operation }) => outlivesDelete && operation === 'succeeded'],
   ['not_applied', ({ isOthers }) => isOthers],
+  ['not_applied', ({ isOfUnwrittenPart }) => isOfUnwrittenPart],
 
   ['done', ({ showsEffect }) => showsEffect === true],
   ['pending', ({ operation, read }) => operation === 'running' && read === 'present'],
@@ -72,6 +76,7 @@ function isSeenWhole({ search, showsEffect, isOfKey }: Signs): boolean {
 export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): Settlement['verdict'] {
   const { seen, finding, operationState } = evidence;
   const isDelete = open.intent.operation === 'delete';
+  const isFirstWrite = isFirstWriteOfPart(author, open, seen);
   const signs: Signs = {
     operation: operationState ?? (open.operationName === null ? 'none' : 'unknown'),
     isNamedRunning: evidence.namedState === 'running',
@@ -80,9 +85,10 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
     read: seen.kind,
     showsEffect: isDelete
       ? isGone(seen)
-      : !keepsDroppedList(author, open, seen) && isAsIntended(withDroppedLabels(author), open, seen),
+      : !isFirstWrite && !keepsDroppedList(author, open, seen) && isAsIntended(withDroppedLabels(author), open, seen),
     outlivesDelete: isDelete && isGone(seen) === false && !isSameResource(author, open, seen),
     isOthers: isMadeByOthers(open, seen),
+    isOfUnwrittenPart: isFirstWrite && open.intent.operation === 'create',
     isLeftStopped: seen.kind === 'present' && seen.restart === 'interrupted',
     hasLostResource: open.intent.operation === 'update' && seen.kind === 'absent',
   };
@@ -98,6 +104,12 @@ function isSameResource({ ownership }: Author, { intent }: OpenIntent, seen: Obs
   const owned = ownership.model.owned.get(intent.urn);
   if (owned !== undefined && ownership.catalogueOf(owned.urn)?.deletion.parentOf?.(owned) !== undefined) return false;
   return !hasOtherMark(owned, seen);
+}
+
+/** Whether the request was to give an existing built-in part its write-only values. No read shows that it did. */
+export function isFirstWriteOfPart(author: Author, { intent }: OpenIntent, seen: Observation): boolean {
+  if (intent.operation === 'delete' || seen.kind !== 'present') return false;
+  return author.isUnwrittenPart === true || isUnwritten(author.ownership, placedBy(intent));
 }
 
 export function isMadeByOthers(open: OpenIntent, seen: Observation): boolean {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
-import { baselineAsCreated, claimsOn, foldFacts, type OwnershipModel } from '../../../src/core/log/fold.ts';
+import { baselineAsCreated, claimsOn, foldFacts, type OwnershipModel, wasCreated } from '../../../src/core/log/fold.ts';
 import { combineLogs, combineModels } from '../../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../../src/eventlog/fold/fold-log.ts';
 import type { InspectableLog } from '../../../src/eventlog/history.ts';
@@ -25,14 +25,17 @@ function folded(rows: readonly Recorded[]) {
 
 /**
  * A claim can't inherit from a log that it has not seen. So of the other stacks' claims only the stacks are compared, and
- * the baseline before an adoption has a test of its own.
+ * the history before an adoption has tests of its own.
  */
 function byClaimants(model: OwnershipModel) {
   const owned = [...model.owned].map(([urn, entry]) => {
-    const { sharing: _sharing, protect: _protect, baselineBeforeAdoption: _baseline, ...own } = entry;
+    const { sharing: _sharing, protect: _protect, baselineBeforeAdoption: _baseline, createdAs: _, ...own } = entry;
     return [urn, { ...own, stacks: claimsOn(entry).map(({ stack }) => stack) }];
   });
-  return { ...plain(model), owned: Object.fromEntries(owned) };
+  const ended = [...model.tombstones].map(
+    ([urn, { createdAs: _, creationMark: _mark, ...fact }]) => [urn, fact] as const,
+  );
+  return { ...plain({ ...model, tombstones: new Map(ended) }), owned: Object.fromEntries(owned) };
 }
 
 test('logs without timestamps fold like their concatenation', () => {
@@ -46,6 +49,15 @@ test('logs without timestamps fold like their concatenation', () => {
     }),
     { numRuns: casesOf(3000) },
   );
+});
+
+test('a resource that one log has created and a later one has adopted still counts as created', () => {
+  const facts = [
+    factOf('a', { origin: 'created' }),
+    factOf('a', { verb: 'adopt', outcome: 'adopted', origin: 'adopted' }),
+  ];
+  const { model } = combineModels(facts.map((fact) => folded([[fact, null]])));
+  expect([...model.owned.values()].map(wasCreated)).toEqual([true]);
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { markDeleted } from '../iam/identities.ts';
 import { DEFAULT_ACCOUNT, type Habits, type Host, idOf, ownerNumber, type StoreRequest } from './request.ts';
 import { create, read } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
-import { inBothForms, READ_POOL_ORDER } from './services/alloydb.ts';
+import { ALLOYDB_CLUSTERS, inBothForms, READ_POOL_ORDER } from './services/alloydb.ts';
 import { BIGQUERY, connectionAccounts } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { predefinedRole } from './services/catalogues.ts';
@@ -188,7 +188,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     methods: { createsecondary: create },
     rewrites: (resource) => ({ machineConfig: inBothForms(objectAt(resource, 'machineConfig')) }),
     collections: {
-      clusters: { defaults: ({ secondaryConfig }) => ({ clusterType: secondaryConfig ? 'SECONDARY' : 'PRIMARY' }) },
+      clusters: ALLOYDB_CLUSTERS,
       users: AT_ONCE,
     },
   },

@@ -394,6 +394,7 @@ const DEFAULTS: readonly Origin[] = [
       ofSqlEngine('MYSQL', 'databases/(mysql|sys|(information|performance)_schema)'),
       ofSqlEngine('MYSQL', `users/(root|mysql\\.\\w+)(@${ID})?`),
       ofSqlEngine('SQLSERVER', 'databases/(master|model|msdb|tempdb)|users/sqlserver'),
+      { name: named('alloydb', 'users/postgres'), isBuiltIn: true },
       // Hidden datasets hold the results of queries.
       { name: named('bigquery', `datasets/_${ID}${AND_CONTENTS}`) },
       { name: named('dataplex', `entryGroups/@${ID}`) },

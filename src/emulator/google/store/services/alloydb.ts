@@ -1,6 +1,7 @@
 import { type JsonObject, stringAt } from '../../../json.ts';
 import { invalidArgument, precondition } from '../../wire/errors.ts';
-import { type Habits, isStrict, type StoreRequest, storedBelow } from '../request.ts';
+import { about, type Habits, isStrict, type StoreRequest, storedBelow } from '../request.ts';
+import { saveNew } from '../resources.ts';
 
 /** An instance's size is a number of processors and a machine type. Either gives the other, and both must agree. */
 export function inBothForms(size: JsonObject | undefined): JsonObject | undefined {
@@ -11,6 +12,14 @@ export function inBothForms(size: JsonObject | undefined): JsonObject | undefine
     throw invalidArgument(`The CPU count ${size['cpuCount']} does not match the machine type ${machineType}.`);
   return { ...size, cpuCount, machineType };
 }
+
+export const ALLOYDB_CLUSTERS: Habits = {
+  defaults: ({ secondaryConfig }) => ({ clusterType: secondaryConfig ? 'SECONDARY' : 'PRIMARY' }),
+  afterCreate: (_, request) => {
+    const administrator = { userType: 'ALLOYDB_BUILT_IN', databaseRoles: ['alloydbsuperuser'] };
+    saveNew(about(request, `${request.name}/users/postgres`, {}), administrator);
+  },
+};
 
 function clusterHas(request: StoreRequest, ...types: readonly string[]): boolean {
   const instances = storedBelow(request, request.name.replace(/[^/]+$/, ''));

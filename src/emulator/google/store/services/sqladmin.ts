@@ -30,6 +30,13 @@ function isPostgres(instance: JsonObject | undefined): boolean {
   return String(instance?.['databaseVersion']).startsWith('POSTGRES');
 }
 
+/** The administrator that each new instance has. Without a version, an instance runs MySQL. */
+function defaultUser(instance: JsonObject | undefined): JsonObject {
+  if (isPostgres(instance)) return { name: 'postgres' };
+  if (!String(instance?.['databaseVersion']).startsWith('SQLSERVER')) return { name: 'root', host: '%' };
+  return { name: 'sqlserver', sqlserverUserDetails: { serverRoles: ['CustomerDbRootRole'] } };
+}
+
 function ipAddresses(instance: JsonObject, request: StoreRequest): readonly JsonObject[] {
   const address = (type: string, pool: 'external' | 'peered') =>
     objectsAt(instance, 'ipAddresses').find((given) => given['type'] === type) ?? {
@@ -247,9 +254,10 @@ const INSTANCES: Habits = {
   afterCreate: (instance, request) => {
     if (request.world.knobs.realistic && valueAt(instance, 'settings.backupConfiguration.enabled') === true)
       saveNew(firstBackup(request), { instance: request.id, type: 'AUTOMATED', state: 'SUCCESSFUL' });
-    if (!isStrict(request) || !isPostgres(instance)) return;
-    saveNew(about(request, `${request.name}/databases/postgres`, DATABASES), {});
-    saveNew(about(request, `${request.name}/users/postgres`, USERS), {});
+    const { name, ...user } = defaultUser(instance);
+    saveNew(about(request, `${request.name}/users/${name}`, USERS), user);
+    if (isStrict(request) && isPostgres(instance))
+      saveNew(about(request, `${request.name}/databases/postgres`, DATABASES), {});
   },
   beforeDelete: (live, request) => {
     if (valueAt(live, 'settings.deletionProtectionEnabled') === true)
@@ -315,6 +323,14 @@ function userAt(collection: StoreRequest, name: string, host: string | undefined
   return isOfOtherHost || stored(further) !== undefined ? further : first;
 }
 
+/** A create of the default user is not refused as a duplicate: it sets that user's password. */
+function overwriteDefaultUser(request: StoreRequest): Json | undefined {
+  const { name, body } = request;
+  const { name: id } = defaultUser(stored(request, name.split('/', 4).join('/')));
+  const user = userAt(request, String(id), stringAt(body, 'host'));
+  return body['name'] === id && stored(user) !== undefined ? updateUser({ ...user, method: 'PUT' }) : undefined;
+}
+
 const USERS: Habits = {
   names: 'short',
   id: (user, request) => {
@@ -332,6 +348,7 @@ const USERS: Habits = {
     const { id, method, query, body } = request;
     if (id !== undefined && method === 'GET')
       return read(userAt(about(request, request.name.slice(0, -id.length - 1)), id, query['host']));
+    if (id === undefined && method === 'POST') return overwriteDefaultUser(request);
     if (id !== undefined || (method !== 'PUT' && method !== 'DELETE')) return undefined;
     const name = query['name'] ?? stringAt(body, 'name');
     if (name === undefined) throw refusal('Invalid request: the name of the user is missing.');

@@ -1,4 +1,5 @@
-// A built-in part, such as the NS record of a zone's apex, comes and goes with its parent. Google only updates it.
+// A built-in part, such as the NS record of a zone's apex, comes and goes with its parent. Google refuses to
+// delete most of them alone.
 import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
@@ -18,10 +19,8 @@ export function isBuiltInPart(resource: Resource, container: JsonObject): boolea
   return isBuiltIn(resource, parent === other ? container : {});
 }
 
-function isBuiltIn(resource: Resource, parent: JsonObject): boolean {
-  const needed = resource.rules.naming.builtInWhere?.(resource.name) ?? null;
-  const matches = ([field, value]: [string, string]) => textAt(parent, field).toLowerCase() === value.toLowerCase();
-  return needed !== null && Object.entries(needed).every(matches);
+function isBuiltIn({ rules, name, fields }: Resource, parent: JsonObject): boolean {
+  return rules.naming.builtInWhere?.(name, fields)?.(parent) === true;
 }
 
 /**
@@ -29,7 +28,8 @@ function isBuiltIn(resource: Resource, parent: JsonObject): boolean {
  * delete itself.
  */
 export async function whyBuiltIn(resource: Resource, reads: Reads): Promise<Diagnostic[]> {
-  if (resource.rules.naming.builtInWhere?.(resource.name) == null) return [];
+  const { naming, traits } = resource.rules;
+  if (traits?.canDeleteBuiltIn || naming.builtInWhere?.(resource.name, resource.fields) == null) return [];
   const { service } = getRequest(resource, resource.name);
   const { api, base } = resource.collection;
   const parent = await reads.get({ service, method: 'GET', path: api.prefix + base + encodeName(resource.parent) });

@@ -8,6 +8,7 @@ import { hideLike } from '../../../../core/secrets/secret-keys.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import { withoutKeyMarks } from '../../../../core/secrets/ssh-key-lists.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { namedMark } from '../../../../core/values/redaction-marks.ts';
 import {
   canonicalJson,
   display,
@@ -40,7 +41,7 @@ import { type Lookups, withLookups } from '../read/project-number-lookups.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { concealer, fieldsDerivedFromSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
-import type { Decided } from '../write/edit.ts';
+import { type Decided, unreadFields } from '../write/edit.ts';
 import { canClear, changeability, findObstacles, unsendableEmpties } from '../write/in-place-changes.ts';
 import { formOf } from './equivalent-strings.ts';
 import { isChanged, type Merged, type MergeInput, type MergeNote, ofKind } from './field-node.ts';
@@ -78,6 +79,7 @@ export interface MergeHistory {
   /** The `@sources` that were sent to the live resource. Default: the declared ones. */
   readonly sources?: Json | undefined;
   readonly remadeVersion?: Target['remadeVersion'];
+  readonly isUnwrittenPart?: Target['isUnwrittenPart'];
   readonly copies?: Copies | undefined;
   readonly emptyValues?: Target['emptyValues'];
   /** After a create: the top-level fields that the create request had. */
@@ -128,7 +130,7 @@ interface LiveValues {
 }
 
 /** The parts that an update sends again although no field differs, with the plan's lines and warnings for them. */
-interface Resent extends Pick<Decided, 'isRevised' | 'redeployed' | 'restarted'> {
+interface Resent extends Pick<Decided, 'isRevised' | 'unwritten' | 'redeployed' | 'restarted'> {
   readonly diff: Diff;
   readonly warnings: readonly Diagnostic[];
 }
@@ -155,8 +157,8 @@ export async function compareLive(
   const { input, merged } = fields;
   const { actual, normalized } = liveValuesOf(resource, fields, mergeHistory);
   const resent = resentParts(resource, mergeHistory, actual);
-  const { isRevised, redeployed, restarted } = resent;
-  const decided = { input, merged, mergeHistory, isRevised, redeployed, restarted };
+  const { isRevised, unwritten, redeployed, restarted } = resent;
+  const decided = { input, merged, mergeHistory, isRevised, unwritten, redeployed, restarted };
   const concealed = input.conceal(live.body, resource.schema);
   const comparison = { resource, live, concealed, decided, resent, actual, normalized };
 
@@ -191,8 +193,8 @@ function liveValuesOf(resource: Resource, fields: ReturnType<typeof mergeFields>
 }
 
 /**
- * Ordinarily nothing is sent again. Three things call for it: a new `revision`, a source that has changed since Google
- * copied it, and a secret version that was made again under the same name.
+ * Ordinarily nothing is sent again. Four things call for it: a new `revision`, a source that has changed since Google
+ * copied it, a secret version that was made again under the same name, and a built-in part's first write.
  */
 function resentParts(resource: Resource, mergeHistory: MergeHistory, actual: JsonObject): Resent {
   const { desired } = resource;
@@ -205,13 +207,27 @@ function resentParts(resource: Resource, mergeHistory: MergeHistory, actual: Jso
   const restarted = remade === undefined ? [] : fieldsReadingSecrets(resource);
   // While the version is still to be added, the fields that take its result show the update.
   const showsVersion = Object.values(desired).every(isKnown) && (resendsPayload || restarted.length > 0);
+  const unwritten = unwrittenFields(resource, mergeHistory);
+  const firstValues = unwritten.map((key) => [
+    key,
+    { desired: resource.fields[key] ?? null, actual: namedMark('unknown') },
+  ]);
   return {
     isRevised: resendsPayload || resource.isRevised(actual),
+    unwritten,
     redeployed,
     restarted,
-    diff: { ...copies?.diff, ...(remade && showsVersion && { [REMADE_VERSION]: remade }) },
+    diff: {
+      ...Object.fromEntries(firstValues),
+      ...copies?.diff,
+      ...(remade && showsVersion && { [REMADE_VERSION]: remade }),
+    },
     warnings: hasNewRevision && redeployed.length > 0 ? [] : (copies?.remarks ?? []),
   };
+}
+
+function unwrittenFields(resource: Resource, { isUnwrittenPart, isWritten, secrets }: MergeHistory): readonly string[] {
+  return isUnwrittenPart && !isWritten ? unreadFields(resource, secrets?.compared ?? new Set()) : [];
 }
 
 function changeOf({ resource, live, concealed, decided, resent, actual, normalized }: Comparison): MergedChange {
@@ -257,6 +273,7 @@ function observationOf({ resource, live, decided, resent, actual }: Comparison, 
     resource: withoutKeyMarks(change.before),
     id: live.name,
     byName: resource.name === '',
+    ...(decided.unwritten.length > 0 && { isMadeByStep: true }),
     creationMark: creationMarkIn(live.body, resource),
     // No request creates a singleton, so its age says nothing about a request.
     createdAt: resource.isSingleton ? undefined : creationTimeIn(live.body),
@@ -343,7 +360,10 @@ function schemaOf(resource: Resource, live: JsonObject, { shared: ofEntries, spa
 }
 
 function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistory, lookups: Lookups): MergeInput {
-  const { fields, createOnly, desired } = resource;
+  const { fields, desired } = resource;
+  const unwritten = unwrittenFields(resource, mergeHistory);
+  // A built-in part's first write stands for its create.
+  const createOnly = resource.createOnly.filter((path) => !unwritten.includes(path));
   const schema = schemaOf(resource, live, mergeHistory);
   const {
     recorded,

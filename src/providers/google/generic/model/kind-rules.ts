@@ -91,11 +91,8 @@ interface NamingRules {
   readonly updateRecreates?: true;
   /** Whether the resource always exists, so that its create is an update and it has no delete. */
   readonly singleton?: (name: string) => boolean;
-  /**
-   * If Google may create and delete a resource of this name with its parent: the values that such a parent has. Else
-   * null.
-   */
-  readonly builtInWhere?: (name: string) => Readonly<Record<string, string>> | null;
+  /** If Google may create and delete this resource with its parent: the test of such a parent's values. Else null. */
+  readonly builtInWhere?: (name: string, fields: JsonObject) => ((parent: JsonObject) => boolean) | null;
   /**
    * The resource is an element of a list in another kind (its holder), and is named `<holder>/<list>/<key>`. It is
    * written by `calls`, else by the list's methods in the API table, else by a patch of the whole list.

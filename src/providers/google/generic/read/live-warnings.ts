@@ -31,8 +31,17 @@ export function remarksOn(resource: Resource, decided: Decided, comparedSecrets:
     ...mayBeFixedWarning(sentDespiteProvider(resource, decided), unlisted.length > 0),
     ...unknownValueWarning(resource, decided),
     ...(decided.isRevised ? doubtedResendWarnings(resource) : []),
+    ...unwrittenWarning(decided),
     ...writeOnlyNotes(resource, input.live, input.applied !== undefined, [...comparedSecrets]),
   ];
+}
+
+function unwrittenWarning({ unwritten }: Decided): Diagnostic[] {
+  if (unwritten.length === 0) return [];
+  const names = unwritten.join(', ');
+  const detail = `It came with a container that infra created, and no apply has sent ${names} since.`;
+  const hint = `To keep the live value, take ${names} out of the step.`;
+  return [diagnostic('REPLACES_PASSWORD', detail, { hint })];
 }
 
 export function writeOnlyNotes(

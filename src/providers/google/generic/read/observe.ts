@@ -290,6 +290,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
     remadeVersion: target.remadeVersion,
+    isUnwrittenPart: target.isUnwrittenPart,
     unanswered,
     createdWith: unanswered === 'create' ? Object.keys(sentInCreate(resource)) : undefined,
     emptyValues: target.emptyValues,

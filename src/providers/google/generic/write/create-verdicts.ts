@@ -1,8 +1,10 @@
 import type { Leaf } from '../../../../core/changes/change.ts';
+import { appearedSincePlan } from '../../../../core/changes/changed-since-plan.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { CLOCK_SKEW_MS } from '../../../../core/steps/creation-mark.ts';
 import { failureOf } from '../../../../core/steps/readiness.ts';
+import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../write-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
@@ -37,6 +39,7 @@ export async function confirmByAnswer(
 /** The plan showed a create, so a resource that somebody else has made is not changed. */
 export function alreadyThere(operation: WriteOperation, seen: PresentObservation): WriteResult {
   if (operation.isAbsentByList === true) return hiddenByList(seen);
+  if (seen.warnings.some(({ code }) => code === 'WRITE_ONLY')) return { kind: 'stale', why: appearedSincePlan() };
   const fields = differing(seen);
   const failure = failureOf(seen);
   if (fields.length === 0) return failure === undefined ? noop(seen) : failed(operation, stillFailed(failure));
@@ -44,7 +47,12 @@ export function alreadyThere(operation: WriteOperation, seen: PresentObservation
   return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
 }
 
-/** The result for a singleton that its container brought along as declared. Null if it needs an update. */
+/** Cloud SQL takes the create of a default user for an update, also in somebody else's instance. */
+export function mayReplacePassword({ rules, name, fields }: Resource): boolean {
+  return rules.naming.builtInWhere?.(name, fields) != null && holdsHidden(fields);
+}
+
+/** The result for a built-in part that its container brought along as declared. Null if it needs an update. */
 export function cameAsDeclared(seen: PresentObservation): WriteResult | null {
   if (isPending(seen) || failureOf(seen) !== undefined) return null;
   const { id, resource, undeclared } = seen;

@@ -31,6 +31,8 @@ export interface Decided {
   readonly merged: Merged;
   /** The step has a new `revision`. */
   readonly isRevised: boolean;
+  /** The top-level fields whose write-only values a built-in part gets for the first time. */
+  readonly unwritten: readonly string[];
   /** The sources that are sent although their fields don't differ. */
   readonly redeployed: readonly Source[];
   /** The fields that are deployed unchanged, so that new instances read a secret version again. */
@@ -114,16 +116,30 @@ export function revisedFields({ fields, schema, createOnly, collection }: Resour
   );
 }
 
+/** The top-level fields with a value that an update takes, and that the read has not shown. `create_only` is no bar. */
+export function unreadFields({ fields, schema, collection }: Resource, compared: ReadonlySet<string>): string[] {
+  const isUnread = (field: Field) => !field.isFixed && !compared.has(field.path);
+  if (collection.update === undefined) return [];
+  return Object.keys(fields).filter(
+    (key) =>
+      fields[key] !== null &&
+      !schema.at(key).isFixed &&
+      writeOnlyFields(fields[key] ?? null, schema.at(key)).some(isUnread),
+  );
+}
+
 type Scope = Pick<Edit, 'paths' | 'changes' | 'before' | 'redeploys'>;
 type Values = Pick<Merged, 'managed' | 'next'> & { readonly untouched: JsonObject };
 
-function scopeOf(resource: Resource, { input, merged, isRevised, redeployed, restarted }: Decided): Scope {
+function scopeOf(resource: Resource, decided: Decided): Scope {
+  const { input, merged, isRevised, unwritten, redeployed, restarted } = decided;
   const changes = ofKind(merged.findings, 'changed');
   const written = [...changes, ...ofKind(merged.findings, 'derived')];
   const paths = [...written.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
   paths.push(
     ...repairFields(resource, input.live).flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])),
   );
+  paths.push(...unwritten.map((key) => [key]));
   paths.push(...redeployed.map(({ sentAs }) => sentAs));
   paths.push(...restarted.flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])));
   const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];

@@ -50,7 +50,11 @@ export class LiveReader {
     this.#hasWritten = hasWritten;
     this.spellings = new SpellingLearner(
       operation.observation === null
-        ? { secrets: new DeclaredSecrets(resource, operation), emptyValues: emptyValuesOfCreate(operation) }
+        ? {
+            secrets: new DeclaredSecrets(resource, operation),
+            emptyValues: emptyValuesOfCreate(operation),
+            isUnwrittenPart: resource.isSingleton || operation.isBuiltInPart,
+          }
         : {
             ...mergeBehind(operation.observation).mergeHistory,
             chosen: operation.observation.change.memory.chosen ?? [],

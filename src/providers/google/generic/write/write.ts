@@ -44,6 +44,7 @@ import {
   hiddenByList,
   isSomebodyElses,
   mayBeNamesake,
+  mayReplacePassword,
 } from './create-verdicts.ts';
 import { editOfDeclared, editToSend } from './edit.ts';
 import { NOT_THERE_YET, whyStillAbsent } from './kinds-without-create.ts';
@@ -123,6 +124,8 @@ class Writer {
     // The intent stays open, so that the next run's read settles who owns the resource.
     if (seen === null && left?.kind === 'failed') return uncertain(this.#operation, mayBeLeft(stopped.why));
     if (seen === null || change === 'delete') return stopped;
+    // A fact would say that the built-in part has its password.
+    if (mergeBehind(seen).unwritten.length > 0) return stopped;
     const { normalized, memory } = seen.change;
     const wasKept = hasFailedOperation && !jsonEquals(normalized, observation?.change.normalized);
     // If the create lost its response, the intent stays open, and the next run's read settles who owns the resource.
@@ -208,6 +211,7 @@ class Writer {
       resource.rules.naming.part !== undefined ||
       resource.rules.naming.createOverwrites === true ||
       canRestore(resource) ||
+      mayReplacePassword(resource) ||
       (mayExist && !this.#wasAbsentInSharedList);
     const read = readsFirst ? await this.#reader.read(!canRestore(resource)) : null;
     if (read?.kind === 'found' && !comesWithParent) return alreadyThere(this.#operation, read.seen);

@@ -123,6 +123,11 @@ function iamLogin({ name, userType }: JsonObject) {
   return userType === 'ALLOYDB_IAM_USER' ? [loginAccess(String(name))] : [];
 }
 
+/** Each cluster comes with the user `postgres`. A secondary only has a copy of its primary's. */
+function defaultUserOf(name: string) {
+  return name.endsWith('/users/postgres') ? (own: JsonObject) => 'name' in own && own['secondaryConfig'] == null : null;
+}
+
 export const refinement = [
   cluster,
   instance,
@@ -134,7 +139,8 @@ export const refinement = [
     deletion: { holdsData: true },
   }),
   refine('alloydb.clusters.users', {
-    traits: { accessIn: iamLogin },
+    naming: { builtInWhere: defaultUserOf },
+    traits: { accessIn: iamLogin, canDeleteBuiltIn: true },
     order: { uses: (desired) => iamLogin(displayObject(desired)).map(({ member }) => member) },
     lock: { per: 'clusters', with: 'instances' },
     dangers: { databaseRoles: allowsEach() },

@@ -1,4 +1,4 @@
-import { textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { anyOf, given, ZERO } from '../../definition/field-facts.ts';
 import type { Same } from '../../generic/model/kind-rules.ts';
@@ -17,10 +17,10 @@ export const service = describeService('dns', {
 });
 
 /** Each zone has one SOA record, and an NS record of its own name. Other NS records delegate subdomains. */
-function apexOf(record: string): Record<string, string> | null {
+function apexOf(record: string): ((zone: JsonObject) => boolean) | null {
   const [dnsName = '', type] = record.split('/').slice(-2);
-  if (type === 'SOA') return {};
-  return type === 'NS' ? { dnsName } : null;
+  if (type === 'SOA') return () => true;
+  return type === 'NS' ? (zone) => textAt(zone, 'dnsName').toLowerCase() === dnsName.toLowerCase() : null;
 }
 
 const VALUE_LISTS = [

@@ -256,15 +256,31 @@ function iamLogin(fields: JsonObject) {
   return type.startsWith('CLOUD_IAM_') && !isUnknownAccount ? [login] : [];
 }
 
+/** The administrator that comes with an instance of each engine. MySQL is the default engine. */
+const DEFAULT_USERS: ReadonlyMap<string, RegExp> = new Map([
+  ['postgres', /^POSTGRES/i],
+  ['root', /^(MYSQL|$)/i],
+  ['root@%', /^(MYSQL|$)/i],
+  ['sqlserver', /^SQLSERVER/i],
+]);
+
+/** A `root` of another host than `%` is an ordinary user. A replica only has copies of its primary's users. */
+function defaultUserOf(name: string, { host }: JsonObject) {
+  const engine = DEFAULT_USERS.get(lastId(name).replace('%25', '%'));
+  if (engine === undefined || (host || '%') !== '%') return null;
+  return (server: JsonObject) =>
+    'name' in server && !server['masterInstanceName'] && engine.test(textAt(server, 'databaseVersion'));
+}
+
 const user = refine('sqladmin.instances.users', {
-  naming: { keptAs: asMysqlUser, qualifiedBy: 'host' },
+  naming: { keptAs: asMysqlUser, qualifiedBy: 'host', builtInWhere: defaultUserOf },
   changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles'] },
   requests: {
-    additions: { ...OF_CHANGED_FIELDS, name: null },
+    additions: { ...OF_CHANGED_FIELDS, name: null, host: null },
     fieldOptions: ['host'],
     complete: { create: byAddress, update: asUserUpdate },
   },
-  traits: { accessIn: iamLogin, yieldsToContainer: true },
+  traits: { accessIn: iamLogin, yieldsToContainer: true, canDeleteBuiltIn: true },
   lock: { per: 'instances', with: 'instances' },
   order: {
     uses: (desired) => iamLogin(displayObject(desired)).map(({ member }) => member),

@@ -1,5 +1,5 @@
 // The update of a user is a PUT, but it keeps the fields that its body lacks, and reads roles only from its query.
-import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Completion } from '../../generic/model/kind-rules.ts';
 
 /** The value that clears each field. */
@@ -18,6 +18,9 @@ export const asUserUpdate: Completion = (request, _desired, update) => {
   const body = objectOf(request.body);
   const cleared = Object.entries(CLEARED).filter(([field]) => field in changed && !(field in body));
   const query: Record<string, string | readonly string[]> = { ...request.query };
+  // A MySQL user is named by its host too, which a step may leave out.
+  const host = textAt(update?.live ?? {}, 'host');
+  if (host !== '') query['host'] ??= host;
   for (const [field, option] of Object.entries(REVOKES).filter(([field]) => field in changed)) {
     const roles = listOf(body[field]).map(String);
     if (roles.length > 0) query[field] ??= roles;

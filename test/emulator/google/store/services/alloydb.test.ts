@@ -10,3 +10,9 @@ test('a read pool exists only beside the primary of its own cluster', async () =
   expect(await addPool('a')).not.toHaveProperty('error');
   expect(await alloydb('DELETE a/instances/main')).toEqual(refused('has a read pool'));
 });
+
+test('a cluster comes with the user postgres', async () => {
+  const alloydb = (await openAny())('alloydb', `v1/${P}/locations/europe-west1`);
+  await alloydb('POST clusters?clusterId=a', {});
+  expect(await alloydb('GET clusters/a/users/postgres')).toMatchObject({ databaseRoles: ['alloydbsuperuser'] });
+});

@@ -103,3 +103,15 @@ test('MySQL gets a major version only after its replicas', async () => {
   await upgrade('copy');
   expect(await upgrade('main')).not.toHaveProperty('error');
 });
+
+test.each([
+  ['POSTGRES_16', { name: 'postgres' }],
+  ['MYSQL_8_0', { name: 'root', host: '%' }],
+  ['SQLSERVER_2022_STANDARD', { name: 'sqlserver' }],
+])('an instance of %s comes with the user %j, whose create is no duplicate', async (databaseVersion, user) => {
+  const sql = (await openAny())('sqladmin', `v1/${P}`);
+  await sql('POST instances', { name: 'db', databaseVersion });
+  expect(await sql('GET instances/db/users')).toMatchObject({ items: [user] });
+  expect(await sql('POST instances/db/users', { ...user, password: 'one' })).not.toHaveProperty('error');
+  expect(await sql('GET instances/db/users')).toMatchObject({ items: [user] });
+});
