@@ -3,6 +3,9 @@ import { dangersBetween } from '../core/changes/dangers.ts';
 import { comparableSides } from '../core/changes/diff.ts';
 import { rewordSecretSafe } from '../core/command-hints.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
+import { lateSecretTexts } from '../core/secrets/late-secrets.ts';
+import { hideCopies } from '../core/secrets/secret-keys.ts';
+import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { mapLeaves } from '../core/value-paths.ts';
 import { isHidden } from '../core/values/redaction-marks.ts';
 import {
@@ -13,8 +16,11 @@ import {
   type Json,
   jsonEquals,
   knownAfterApply,
+  listAt,
   mapMembers,
   OMITTED,
+  objectOf,
+  omit,
   referencesIn,
   scalarText,
   undecidedIn,
@@ -33,12 +39,13 @@ import type { PlannedStep, StepRun } from '../plan/step-run.ts';
 export function withKnownValues(planned: PlanStep, run: StepRun, results: Results): PlanStep {
   if (isKnown(run.item.step.input) && isKnown(run.item.declaration.desired)) return planned;
   const known = knownResults(run, results);
+  const lateSecrets = lateSecretTexts(run.item.step.secrets);
   const inText = (text: string) =>
     [...known].reduce((done, [placeholder, value]) => done.replaceAll(placeholder, () => scalarText(value)), text);
   const filledText = (text: string) => {
     const value = known.get(text);
-    if (value === undefined) return inText(text);
-    return value === OMITTED ? null : value;
+    if (value === OMITTED) return null;
+    return hideCopies(value === undefined ? inText(text) : value, lateSecrets, 1);
   };
   const filled = <T>(value: T) =>
     mapLeaves(value as Json, (leaf) => (typeof leaf === 'string' ? filledText(leaf) : leaf)) as T;
@@ -72,10 +79,10 @@ export function withKnownValues(planned: PlanStep, run: StepRun, results: Result
 }
 
 /**
- * Maps the text of each placeholder in the step to the value that the run has produced for it. No value is a secret,
- * because the step has its secret fields redacted and so has no placeholder for them.
+ * Maps the text of each placeholder in the step to the value that the run has produced for it. A secret has no
+ * placeholder, and a secret result's gets its origin.
  */
-function knownResults({ item }: PlannedStep, results: Results): ReadonlyMap<string, Json> {
+function knownResults({ item, desired }: PlannedStep, results: Results): ReadonlyMap<string, Json> {
   const resultsIn = (values: ValueObject) =>
     [
       ...referencesIn(values).map((ref) => [knownAfterApply(ref), resultAt(results(ref.address), ref.path)] as const),
@@ -85,5 +92,12 @@ function knownResults({ item }: PlannedStep, results: Results): ReadonlyMap<stri
     );
   // From the raw input, take scalars only. A whole resource may have variables and payloads that a report must hide.
   const plain = resultsIn(item.step.input).filter(([, value]) => typeof value !== 'object');
-  return new Map([...plain, ...resultsIn(item.declaration.desired)]);
+  const declared = item.declaration.desired;
+  const sourcesIn = (values: ValueObject) => listAt(values, SOURCES).flatMap((one) => listAt(objectOf(one), 'from'));
+  const recorded = sourcesIn(desired);
+  const sources = sourcesIn(declared).flatMap((source, at) => {
+    const now = recorded[at];
+    return isUnknown(source) && now !== undefined && isKnown(now) ? [[String(display(source)), now] as const] : [];
+  });
+  return new Map([...sources, ...plain, ...resultsIn(omit(declared, [SOURCES]))]);
 }

@@ -5,12 +5,14 @@ import { appearedSincePlan } from '../core/changes/changed-since-plan.ts';
 import { isModifier } from '../core/changes/differences.ts';
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
+import { SOURCES } from '../core/secrets/secret-sources.ts';
 import type { PresentObservation } from '../core/steps/action-spec.ts';
 import { display, isKnown, jsonEquals, type ValueObject } from '../core/values/value.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
 import { hasOtherMark } from '../ownership/identity/resource-index.ts';
 import { comesWithNewContainer } from '../plan/decide/built-in-parts.ts';
 import { settleIntent } from '../plan/intents/resolve-intent.ts';
+import { isRestated } from '../plan/prepare/secret-sources.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/write-records.ts';
 import { type Execution, providerOf } from './execution-state.ts';
@@ -144,8 +146,10 @@ function everyField(unsent: Unsent, isExplained: (unsent: Unsent, field: string)
 }
 
 /** No read has a modifier, such as the sources of a password. So its value must equal the one that the plan compared. */
-function wasUnknown({ desired, resolved, before }: Unsent, field: string): boolean {
+function wasUnknown({ run, desired, resolved, before, now }: Unsent, field: string): boolean {
   if (isKnown(desired[field] ?? null)) return false;
+  // The secrets themselves were compared, with their live values or with those of an older fact.
+  if (field === SOURCES && (isRestated(run.owned) || !hasWriteOnlyValues(run, now))) return true;
   return !isModifier(field) || jsonEquals(display(resolved[field] ?? null), before?.actual[field] ?? null);
 }
 

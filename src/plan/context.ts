@@ -2,8 +2,11 @@ import { advice, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { stackName } from '../core/log/fold.ts';
+import { secretResultsIn } from '../core/log/pending-results.ts';
 import { withoutMovedValues } from '../core/secrets/former-plain-text.ts';
-import type { Reference } from '../core/values/value.ts';
+import { sourceHider } from '../core/secrets/logged-sources.ts';
+import type { Step } from '../core/steps/step.ts';
+import { lazily, type Reference } from '../core/values/value.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { asSeenBy, type OlderClaims } from '../ownership/claims.ts';
 import { readSessions, type Sessions } from '../ownership/cloud-readers.ts';
@@ -89,7 +92,15 @@ export function loggedOwnership(
   older = olderClaimsIn(offline),
 ): Ownership {
   const { ephemeralStack, steps } = offline.playbook;
-  const model = { ...asSeenBy(log.model, stacks, older), isEphemeral: (stack: string) => stack === ephemeralStack };
+  const model = {
+    ...asSeenBy(log.model, stacks, older),
+    isEphemeral: (stack: string) => stack === ephemeralStack,
+    secretResults: lazily(() => {
+      const intended = log.openIntents.map(({ intent }) => intent.provider_fact);
+      const unsettled = intended.map(({ desired, memory }) => ({ lastDesired: desired, memory }));
+      return secretResultsIn([...log.model.owned.values(), ...unsettled]);
+    }),
+  };
   return new Ownership(catalogues, withoutMovedValues(model, steps));
 }
 
@@ -115,7 +126,8 @@ export async function planningFrom(
   const stacks = new Set([...prepared.steps.values()].map(({ stack }) => stackName(stack)));
   const isOfOtherRun = ({ isRunning, intent }: OpenIntent) =>
     isRunning === true && !stacks.has(intent.stack) && intent.stack !== playbook.ephemeralStack;
-  const openIntents = new Map(log.openIntents.filter((one) => !isOfOtherRun(one)).map((one) => [one.intent.urn, one]));
+  const own = log.openIntents.filter((one) => !isOfOtherRun(one));
+  const openIntents = new Map(own.map((one) => [one.intent.urn, withoutSecretResults(one, playbook.steps)]));
   const logGap = logGapIn(log.diagnostics);
   return {
     ports,
@@ -132,6 +144,14 @@ export async function planningFrom(
     sessionOf: readSessions(),
     ahead: new AheadReaders(),
   };
+}
+
+/** An intent of a release up to 0.16.0 may have a secret result's value, which its settlement would log again. */
+function withoutSecretResults(open: OpenIntent, steps: readonly Step[]): OpenIntent {
+  const fact = open.intent.provider_fact;
+  const { lastDesired } = sourceHider(steps)({ step: fact.step ?? null, lastDesired: fact.desired });
+  if (lastDesired === fact.desired) return open;
+  return { ...open, intent: { ...open.intent, provider_fact: { ...fact, desired: lastDesired } } };
 }
 
 /**

@@ -13,8 +13,9 @@ import {
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName, urnsOfStack } from '../core/log/fold.ts';
 import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
+import { takeOutLateSecrets } from '../core/secrets/late-secrets.ts';
 import { hideLike } from '../core/secrets/secret-keys.ts';
-import { keysUsedBy } from '../core/secrets/secret-sources.ts';
+import { keysUsedBy, SOURCES } from '../core/secrets/secret-sources.ts';
 import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/steps/action-spec.ts';
 import type { Wanted } from '../core/steps/exclusive-uses.ts';
 import type { Hold } from '../core/steps/hold-reasons.ts';
@@ -23,12 +24,15 @@ import type { Readiness } from '../core/steps/readiness.ts';
 import type { DeferredStack, StepKind } from '../core/steps/step.ts';
 import { type Assessment, NO_OBJECTION, type Write } from '../core/steps/write-assessment.ts';
 import {
+  canonicalJson,
   display,
   displayObject,
   isKnown,
   type Json,
   type JsonObject,
   lazily,
+  objectOf,
+  type Reference,
   type ValueObject,
 } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
@@ -38,6 +42,7 @@ import type { Dependency, OperationState, Target } from '../providers/read-recor
 import type { IssuedKey } from '../providers/write-records.ts';
 import type { PreparedStep } from './prepare/link-steps.ts';
 import { inputDiagnostic, NO_RESULT, type Results, resolveInput, type StepResult } from './prepare/references.ts';
+import { originOf, type ResultSource, takeOutSecretResults, withRestatedSources } from './prepare/secret-sources.ts';
 
 /**
  * The conclusion that a read allows about an open intent, which is a request that an earlier run sent without recording
@@ -494,16 +499,59 @@ export class StepRun {
 
   /**
    * Returns the step's desired values, with each reference to another step filled in whose result is in `results` by
-   * now. The step itself is not changed. Throws DiagnosticError if a reference can't be resolved, or if the provider
-   * rejects the filled-in values.
+   * now. The step keeps its values, but takes over the secrets among the results. Throws DiagnosticError if a reference
+   * can't be resolved, or if the provider rejects the filled-in values.
    */
-  desiredWith(results: Results): ValueObject {
+  desiredWith(results: Results, steps?: ReadonlyMap<string, StepRun>): ValueObject {
     if (isKnown(this.desired)) return this.desired;
     const { step, catalogue, declaration } = this.item;
-    const resolved = resolveInput(step, this.desired, results) as ValueObject;
+    const resolved = this.#withoutSecrets(resolveInput(step, this.desired, results) as ValueObject, steps);
     const problems = catalogue.lateValues.validate(declaration, resolved);
     if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(step, problem)));
-    return catalogue.lateValues.complete(declaration, resolved);
+    const desired = catalogue.lateValues.complete(declaration, resolved);
+    if (SOURCES in desired) this.#restateSources(desired);
+    return desired;
+  }
+
+  /** Moves into `item` the secret results, and the values that turn out to be secrets. */
+  #withoutSecrets(resolved: ValueObject, steps: ReadonlyMap<string, StepRun> | undefined): ValueObject {
+    const { step, spec, declaration } = this.item;
+    const late = takeOutLateSecrets(spec, this.desired, resolved);
+    if (late === null && !(SOURCES in resolved)) return resolved;
+    const originFor = ({ address, path }: Reference) => {
+      const source = (steps?.get(address) ?? this.dependencies.find((one) => one.address === address))?.resultSource;
+      const logged = this.ownership.model.secretResults?.().get(source?.id ?? '');
+      return originOf(path, source, logged?.get(path)?.changes);
+    };
+    const all = new Map([...(declaration.secrets ?? []), ...(late?.secrets ?? [])]);
+    const { values, secrets } = takeOutSecretResults(late?.values ?? resolved, all, originFor);
+    this.item = { ...this.item, step: { ...step, secrets }, declaration: { ...declaration, secrets } };
+    return values;
+  }
+
+  #restateSources(desired: ValueObject): void {
+    const { owned } = this.withValues(desired);
+    const { secrets = new Map() } = this.item.declaration;
+    const restated = owned && withRestatedSources(owned, desired, secrets, this.observation === null);
+    if (restated) this.ownership = this.ownership.withEntry(restated);
+  }
+
+  /** The resource that has the step's results. Undefined while it has no id. */
+  get resultSource(): ResultSource | undefined {
+    const facts = [this, ...(this.kind === 'read' ? this.dependencies : [])].flatMap(({ end }) => end?.fact ?? []);
+    if (this.kind === 'read') {
+      const [desired, resource] = [displayObject(this.desired), this.result.data['resource']];
+      const { id, creationMark } = this.item.catalogue.results.identifyRead(desired, objectOf(resource));
+      // A list is no resource, so its input stands for it.
+      if (resource !== undefined) return { id: id || canonicalJson(desired), creationMark, facts };
+      // A read that waits for an update has the values that the update leaves alone.
+      return this.dependencies.find(hasPendingWrite)?.resultSource;
+    }
+    const isNew = CHANGE_TRAITS[this.change].makesResource && !this.endedAs('noop');
+    const id = facts[0]?.resource_id ?? (isNew && this.end === null ? null : (this.liveId ?? this.urn));
+    return id === null
+      ? undefined
+      : { id, creationMark: isNew ? facts[0]?.creation_mark : this.live?.creationMark, facts };
   }
 
   /** A copy of the step with other desired values. Its notes go to this step. */

@@ -15,13 +15,16 @@ import {
   type PlanStep,
   summarizeOutcomes,
 } from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { type SuccessOf, successRow } from '../core/log/job-success.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
+import { markedResults, withoutResults } from '../core/secrets/secret-results.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { isAboutReadiness, isAboutStop } from '../core/steps/readiness.ts';
+import type { Reference } from '../core/values/value.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { placeNames } from '../ownership/place-names.ts';
 import { type Planning, startPlanning } from '../plan/context.ts';
@@ -225,13 +228,14 @@ async function execute(apply: PlannedApply, plan: Plan): Promise<Executed> {
   const shown = new Map(plan.steps.map((step) => [step.address, step]));
   const outcomes = new Map<string, AppliedStep>();
   const results = (address: string) => planned.steps.get(address)?.result;
+  const marked = groupBy(markedResults(prepared.playbook.steps), ({ address }) => address);
   const onEnd = (run: StepRun, end: StepEnd) => {
     const { address, urn } = run;
     for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
     const asPlanned = shown.get(address);
     if (asPlanned === undefined) return;
     const known = withKnownValues(withLateWarnings(withPolicyWarnings(asPlanned, run), run), run, results);
-    const step = showApplied(withoutFinishedRestart(known, run, end), end, urn);
+    const step = showApplied(withoutFinishedRestart(known, run, end), end, urn, marked.get(address));
     outcomes.set(address, { ...step, asPlanned: { dangers: asPlanned.dangers, diagnostics: asPlanned.diagnostics } });
     ports.emit({ type: 'step_outcome', step });
   };
@@ -297,8 +301,8 @@ function withoutFinishedRestart(shown: PlanStep, { live }: StepRun, { outcome }:
 }
 
 /** The planned step with its outcome, as the report shows it. `urn` is used if the plan did not know the URN yet. */
-function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): AppliedStep {
-  const resource = end.resource ?? null;
+function showApplied(shown: PlanStep, end: StepEnd, urn: string | null, secret?: readonly Reference[]): AppliedStep {
+  const resource = withoutResults(end.resource ?? null, secret);
   const isOnlyForPlan = (one: Diagnostic) => one.code === 'OTHER_RESOURCE' || (end.isReadAnew && isAboutReadiness(one));
   return {
     ...shown,

@@ -229,9 +229,9 @@ function ownershipAfter(exec: Exec, item: PreparedStep, { facts }: Settlement): 
 
 /** Puts the data of earlier lines into the step. Only previews and reports may be left with unknown values. */
 function bindResults(exec: Exec, run: StepRun): void {
+  const desired = run.desiredWith((address) => exec.results.get(address), exec.steps);
   const { item } = run;
   const { step, declaration } = item;
-  const desired = run.desiredWith((address) => exec.results.get(address));
   // The step's own plan looks up a folder's path.
   const isResult = ({ address }: Reference) => !declaration.lookups?.includes(address);
   const unknown = Object.entries(desired).find(([, value]) => referencesIn(value).some(isResult));

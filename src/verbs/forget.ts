@@ -3,6 +3,7 @@ import { advice, type Hint, infra, mention, sentence } from '../core/command-hin
 import { blockedBy, type Code, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
+import { hideSourceValues } from '../core/secrets/logged-sources.ts';
 import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
@@ -149,13 +150,14 @@ async function previewOf(ports: ForgetPorts, request: ForgetRequest): Promise<Fo
       stack: fact.stack,
       resourceType: fact.resource_type,
       resourceId: fact.resource_id ?? null,
-      lastDesired: fact.desired,
+      lastDesired: hideSourceValues(fact.desired),
       lastExecutionId: fact.execution_id,
     };
     return { digest: fact.digest, owned, fact, head, already: true };
   }
   const owned = ownedEntry(ports, state, request);
-  return { digest: forgetDigest(request.target, owned), owned, fact: null, head, already: false };
+  const shown = { ...owned, lastDesired: hideSourceValues(owned.lastDesired) };
+  return { digest: forgetDigest(request.target, owned), owned: shown, fact: null, head, already: false };
 }
 
 function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: ForgetRequest): Owned {
@@ -216,7 +218,7 @@ function endOfClaim({ model }: LogState, owned: Owned, executionId: number, dige
     resource_type: owned.resourceType,
     verb: 'delete',
     stack: owned.stack,
-    desired: owned.lastDesired,
+    desired: hideSourceValues(owned.lastDesired),
     execution_id: executionId,
     outcome: 'absent',
     ...(owned.resourceId === null ? {} : { resource_id: owned.resourceId }),

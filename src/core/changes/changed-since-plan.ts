@@ -2,6 +2,7 @@ import { type Diagnostic, diagnostic, problemKey } from '../diagnostics.ts';
 import type { ChangeContext, PresentObservation } from '../steps/action-spec.ts';
 import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
 import type { Assessment } from '../steps/write-assessment.ts';
+import { isOtherSecret } from '../values/redaction-marks.ts';
 import { isJsonObject, type Json, jsonEquals, objectOf } from '../values/value.ts';
 import type { Change, Leaf } from './change.ts';
 
@@ -42,8 +43,14 @@ export function departureFrom(
   if (planned === null) return ofWhole('it exists by now');
   if (now.id !== planned.id || isOtherMark(planned.creationMark, now.creationMark)) return ofWhole(REPLACED);
   if (now.softDeleted && !planned.softDeleted) return ofWhole('it is being deleted');
+  // The plan could not compare a secret that waited for a result, so its new value is no change by somebody else.
+  const knowsMoreSecrets = (now.comparedSecrets?.length ?? 0) > (planned.comparedSecrets?.length ?? 0);
+  const hasMoved = (value: LiveValue) =>
+    (knowsMoreSecrets && isOtherSecret(value.actual)) || own.hasMoved?.(value) === true;
   const fields =
-    change === 'delete' ? editedFields(planned.change, now.change) : unplannedFields(planned.change, now.change, own);
+    change === 'delete'
+      ? editedFields(planned.change, now.change)
+      : unplannedFields(planned.change, now.change, { hasMoved });
   if (fields.length > 0) return { words: `${fields.join(', ')} changed`, fields };
   const unshown = now.change.followed?.find(({ path }) => !planned.change.followed?.some((one) => one.path === path));
   if (change !== 'delete' && unshown !== undefined) return ofWhole(`${unshown.path} would change too`);

@@ -145,7 +145,15 @@ export type FieldMemory = {
   readonly version?: { readonly created_at?: string; readonly is_remade?: boolean };
   /** The creation times of the secret versions that the resource was given, by name. Releases up to 0.15.0 lack it. */
   readonly used_versions?: Readonly<Record<string, string>>;
+  /** The secret results that writes have changed, and that a user has yet to get. Releases up to 0.16.0 lack it. */
+  readonly pending_results?: readonly { readonly id: string; readonly path: string; readonly changes: number }[];
 };
+
+/** How many writes have changed a secret result: by now, and when the user that is furthest behind was sent it. */
+export type ResultCounts = { readonly changes: number; readonly sent: number };
+
+/** The results that secrets were made from, by their resource's id and their path. */
+export type SecretResults = ReadonlyMap<string, ReadonlyMap<string, ResultCounts>>;
 
 /** A declared empty value that the cloud has, and whether its responses show it. */
 export type EmptyValue = { readonly path: string; readonly is_returned: boolean };

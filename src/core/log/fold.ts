@@ -8,6 +8,7 @@ import {
   type FieldMemory,
   type Origin,
   type ProviderFact,
+  type SecretResults,
   UNSCOPED,
 } from './facts.ts';
 import { formerKeysOf, type KeyHistory } from './former-encryption-keys.ts';
@@ -246,6 +247,8 @@ export interface OwnershipModel {
   readonly learned?: ReadonlyMap<string, readonly string[]>;
   /** Whether infra.yaml currently marks a stack as ephemeral. A plan knows that only for its own stack. */
   readonly isEphemeral?: (stack: string) => boolean;
+  /** As the log had them when a plan read it. */
+  readonly secretResults?: () => SecretResults;
 }
 
 /** A model that facts can be folded into. */

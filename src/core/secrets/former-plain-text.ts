@@ -8,6 +8,7 @@ import { dottedPath, eachLeaf, mapLeaves } from '../value-paths.ts';
 import { holdsHidden } from '../values/redaction-marks.ts';
 import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './env-and-header-values.ts';
+import { sourceHider } from './logged-sources.ts';
 
 /**
  * A secret must be this long to be searched for inside other strings. A shorter secret too often occurs in public
@@ -24,11 +25,13 @@ export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]
 /**
  * Returns all `entries`, and redacts in their last applied values each environment variable, header or metadata item
  * that the `steps` have since moved into a secret. For example, the log has a plain text for `DB_URL`, and the step now
- * takes `DB_URL` from a secret store. Other fields are never redacted here.
+ * takes `DB_URL` from a secret store. It also hides the sources that may be secret results.
  */
 export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[]): readonly Owned[] {
   let finder: MoveFinder | undefined;
-  const hidden = (owned: Owned): Owned => {
+  const hideSources = sourceHider(steps);
+  const hidden = (owned: Owned) => hideSources(withoutMoved(owned));
+  const withoutMoved = (owned: Owned): Owned => {
     const applied = namedValuesIn(owned.lastDesired);
     if (applied.length === 0) return owned;
     finder ??= new MoveFinder(steps);

@@ -1,7 +1,7 @@
 // A secret that is computed from other steps' results is never recorded. The log records those results instead, such as
 // a secret version's name, so that a plan notices when the secret's sources change.
 
-import { DiagnosticError } from '../diagnostics.ts';
+import { DiagnosticError, failure } from '../diagnostics.ts';
 import type { Step } from '../steps/step.ts';
 import { placeText } from '../value-paths.ts';
 import {
@@ -16,10 +16,11 @@ import {
 } from '../values/value.ts';
 import type { Secret, Secrets } from './secret.ts';
 import { redactedPlaces } from './secret-keys.ts';
+import { isOrigin } from './secret-results.ts';
 
 /**
  * The key of `desired` that lists the results which the step's secrets are made from. For a secret version's payload,
- * the list has the version's name.
+ * the list has the version's name, and for any other secret result its origin.
  */
 export const SOURCES = '@sources';
 
@@ -58,11 +59,11 @@ export class ResolvedSecrets {
 
   constructor(secrets: Secrets, desired: ValueObject) {
     const waiting = [...secrets.values()].filter(({ refs }) => refs.length > 0);
-    for (const [index, { refs }] of waiting.entries()) {
+    for (const [index, { refs, results }] of waiting.entries()) {
       const from = listAt(objectOf(listAt(desired, SOURCES)[index]), 'from');
       for (const [position, ref] of refs.entries()) {
-        const result = from[position];
-        if (result !== undefined && isKnown(result)) this.#results.set(ref, result);
+        const result = results.has(ref) ? results.get(ref) : from[position];
+        if (result !== undefined && isKnown(result) && !isOrigin(result)) this.#results.set(ref, result);
       }
     }
   }
@@ -79,6 +80,20 @@ export class ResolvedSecrets {
    */
   reveal(secret: Secret, payloads: ReadonlyMap<string, string> = new Map()): Json | undefined {
     if (secret.whyMissing !== null) throw new DiagnosticError([secret.whyMissing]);
+    try {
+      return this.#valueOf(secret, payloads);
+    } catch (error) {
+      if (!(error instanceof DiagnosticError) || secret.results.size === 0) throw error;
+      const detail = 'The template of a secret fails on a secret result. The reason may quote it, so it is not shown.';
+      throw failure(
+        'TEMPLATE_INVALID',
+        detail,
+        'try the expression with a made-up value in `infra console` to see why',
+      );
+    }
+  }
+
+  #valueOf(secret: Secret, payloads: ReadonlyMap<string, string>): Json | undefined {
     return secret.reveal(({ address, path }) => {
       const ofStep = secret.refs.filter((one) => one.address === address);
       const ref = ofStep.find((one) => one.path === path) ?? ofStep.find((one) => one.tailOf === path);

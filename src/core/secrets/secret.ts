@@ -17,7 +17,10 @@ interface SecretOrigin {
   readonly required?: readonly Reference[];
   readonly form?: string | null;
   readonly whyMissing?: Diagnostic | null;
+  readonly isByForm?: boolean;
 }
+
+const NO_RESULTS: ReadonlyMap<Reference, Json> = new Map();
 
 /** A value that must not be shown or stored. Printing or serialising it gives `***redacted***`. */
 export class Secret {
@@ -34,10 +37,13 @@ export class Secret {
   readonly form: string | null;
   /** Set for a version's payload whose variable this run lacks: the error of any attempt to send it. */
   readonly whyMissing: Diagnostic | null;
+  /** Only its form makes this value with results a secret. Releases up to 0.16.0 recorded no sources for it. */
+  readonly isByForm: boolean;
+  #results: ReadonlyMap<Reference, Json> = NO_RESULTS;
   readonly #read: (results: ReferenceLookup) => Json | undefined;
 
   constructor(
-    { sources, refs = [], required = [], form = null, whyMissing = null }: SecretOrigin,
+    { sources, refs = [], required = [], form = null, whyMissing = null, isByForm = false }: SecretOrigin,
     read: (results: ReferenceLookup) => Json | undefined,
   ) {
     this.sources = [...new Set(sources)];
@@ -45,6 +51,7 @@ export class Secret {
     this.required = required;
     this.form = form;
     this.whyMissing = whyMissing;
+    this.isByForm = isByForm;
     this.#read = read;
   }
 
@@ -59,6 +66,22 @@ export class Secret {
    */
   static lookAlike(): Secret {
     return Secret.of(REDACTED);
+  }
+
+  /** The same value, with another origin. */
+  with(changes: Partial<SecretOrigin>): Secret {
+    return new Secret({ ...this, ...changes }, this.#read);
+  }
+
+  /** The secret results among `refs` that are known by now. They are kept nowhere else. */
+  get results(): ReadonlyMap<Reference, Json> {
+    return this.#results;
+  }
+
+  withResults(results: ReadonlyMap<Reference, Json>): Secret {
+    const secret = this.with({});
+    secret.#results = results;
+    return secret;
   }
 
   get isLookAlike(): boolean {

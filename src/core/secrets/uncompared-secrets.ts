@@ -4,10 +4,11 @@ import type { Gap } from '../documents/unchecked-reasons.ts';
 import type { PresentObservation } from '../steps/action-spec.ts';
 import type { Step } from '../steps/step.ts';
 import { memberAt, placeText } from '../value-paths.ts';
-import { holdsHidden } from '../values/redaction-marks.ts';
-import { type Json, listAt, objectOf, textAt } from '../values/value.ts';
+import { holdsHidden, isHiddenSource } from '../values/redaction-marks.ts';
+import { type Json, listAt, listOf, objectOf, textAt } from '../values/value.ts';
 import type { Secret } from './secret.ts';
 import { redactedPlaces } from './secret-keys.ts';
+import { isOrigin } from './secret-results.ts';
 import { placedSecrets, SOURCES } from './secret-sources.ts';
 
 /**
@@ -44,8 +45,14 @@ export function uncomparedSecretsOf(
   return uncomparedPlaces(desired, live).map((keys) => {
     const [place, field] = [placeText(desired, keys), String(keys[0])];
     const secret = step && placedSecrets(step).find((one) => one.place === place)?.secret;
-    const hasSources = listAt(objectOf(desired), SOURCES).some((one) => textAt(objectOf(one), 'name') === place);
-    if (secret === undefined ? hasSources : isFromSteps(secret)) return { address, field, place, sort: 'linked' };
+    const entry = listAt(objectOf(desired), SOURCES)
+      .map(objectOf)
+      .find((one) => textAt(one, 'name') === place);
+    const hasSources = entry !== undefined;
+    // Somebody may have changed a secret result, and no plan would notice.
+    const hasSecretResult = listOf(entry?.['from']).some((source) => isOrigin(source) || isHiddenSource(source));
+    if (!hasSecretResult && (secret === undefined ? hasSources : isFromSteps(secret)))
+      return { address, field, place, sort: 'linked' };
     const isUnset = memberAt(live.resource, keys) !== undefined && !hasSources && secret?.reveal() === undefined;
     if (!isUnset) return { address, field, place, sort: 'supplied' };
     return { address, field, place, sort: 'unset', missed: secret?.refs.length === 0 ? secret.sources : undefined };

@@ -378,6 +378,8 @@ export interface ResultFacts {
   readonly identifiers: readonly string[];
   /** The shape of `steps.<step>.resource` for this action, against which references are checked. */
   shapeOf(action: ActionSpec): ResultShape;
+  /** The cloud id and the UID of the `resource` that a read step with these values has found, as far as they tell. */
+  identifyRead(desired: JsonObject, resource: JsonObject): { id: string; creationMark?: string | undefined };
   /**
    * The reach of a planned update into a read step's result: it updates the `same` resource that the step reads, may
    * change `some` other part of the result, or changes `none`.

@@ -24,6 +24,9 @@ import {
 /** Stands for a result while a value is judged by its form. */
 export const PLAIN_WORD = 'result';
 
+/** No form takes a shell's variable for a secret. With this for each result, only the text around them is judged. */
+export const NO_SECRET = '$result';
+
 /** The pieces as one string, with `word` for each unknown one. */
 export function textWith(pieces: readonly Piece[], word: string): string {
   return pieces.map((piece) => (typeof piece === 'string' ? piece : word)).join('');
@@ -58,7 +61,7 @@ function resultsInSecrets(values: Value): ReadonlySet<string> {
   return found;
 }
 
-/** Declared results are filled in. The text around the unknown parts is left out if its form makes it a secret. */
+/** Declared results, and the text around the unknown parts, are shown unless their form makes a secret. */
 function readableText(unknown: Unknown, showsHash: boolean, withheld: ReadonlySet<string>): string {
   const { template, refs } = unknown;
   const computedFrom = (sources: readonly Reference[]) =>
@@ -71,8 +74,8 @@ function readableText(unknown: Unknown, showsHash: boolean, withheld: ReadonlySe
   };
   const pieces = piecesIn(unknown);
   const filled = refs.some((ref) => withheld.has(referenceText(ref))) ? pieces : pieces.map(withShownResult);
-  const isSecret = [pieces, filled].some((some) => hasSecretForm(textWith(some, PLAIN_WORD), true));
-  return isSecret ? computedFrom(refs) : filled.map(word).join('');
+  const shown = [filled, pieces].find((some) => !hasSecretForm(textWith(some, NO_SECRET), true));
+  return shown === undefined ? computedFrom(refs) : shown.map(word).join('');
 }
 
 /** A list or a map stays unknown, because a report would show it as a string. */

@@ -7,6 +7,17 @@ export const REDACTED = '***redacted***';
 /** The placeholder for a live secret whose value differs from the declared secret. */
 export const OTHER_SECRET = namedMark('differs');
 
+export function isOtherSecret(value: unknown): boolean {
+  return value === OTHER_SECRET;
+}
+
+/** Among the sources of a secret in an older fact: a value that may be a secret result. */
+export const HIDDEN_SOURCE = namedMark('a result');
+
+export function isHiddenSource(value: unknown): boolean {
+  return value === HIDDEN_SOURCE;
+}
+
 /** In a policy's view of a resource: a hidden live value that the write does not send. */
 export const KEPT_SECRET = namedMark('kept');
 

@@ -140,6 +140,8 @@ export interface Reference {
   readonly isPayload?: boolean;
   /** The reference is to a key's secret, which the cloud returns only once, in the create. No later read can get it. */
   readonly isIssued?: boolean;
+  /** The playbook marks the result as secret, by the filter `secret` or as a module's input with `secret: true`. */
+  readonly isSecret?: boolean;
   /** Only among a template's required results: a filter will refuse the map that has this one, whatever its value. */
   readonly refusal?: { readonly detail: string; readonly hint: string };
 }

@@ -210,7 +210,9 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
   if (deployed !== undefined && !(isLosslessObject(deployed) && isListOfTexts(deployed['marks']))) return false;
   if (['revisions', 'chosen', 'hidden'].some((key) => value[key] !== undefined && !isListOfTexts(value[key])))
     return false;
-  return ['dropped', 'spellings', 'open_changes', 'empty_values'].every((key) => isListOfFields(value[key]));
+  return ['dropped', 'spellings', 'open_changes', 'empty_values', 'pending_results'].every((key) =>
+    isListOfFields(value[key]),
+  );
 }
 
 /** A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. */

@@ -3,6 +3,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { namedValueAt } from '../../core/secrets/env-and-header-values.ts';
 import { hideMovedValues } from '../../core/secrets/former-plain-text.ts';
+import { hideSourceValues } from '../../core/secrets/logged-sources.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import {
   hideCopies,
@@ -12,8 +13,17 @@ import {
   isPublicText,
   redactedPlaces,
 } from '../../core/secrets/secret-keys.ts';
+import { markedResults } from '../../core/secrets/secret-results.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { anchoredPath, eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/value-paths.ts';
+import {
+  anchoredPath,
+  eachLeaf,
+  type Keys,
+  mapLeaves,
+  memberAt,
+  pathKeys,
+  withoutPositions,
+} from '../../core/value-paths.ts';
 import { isHidden, isNamedMark, namedMark, REDACTED } from '../../core/values/redaction-marks.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';
 import { withRecordedDiagnostics } from './diagnostics.ts';
@@ -89,7 +99,8 @@ export class Concealer {
     );
     const dropped = owned.flatMap(({ memory }) => memory?.dropped ?? []).filter(({ secret }) => secret);
     const droppedPaths = dropped.map(({ path }) => `.${withoutPositions(path)}`);
-    this.#secretPaths = [...new Set([...places.map(anchoredPath), ...droppedPaths])];
+    const results = markedResults(steps).map(({ path }) => pathKeys(path).slice(1));
+    this.#secretPaths = [...new Set([...[...places, ...results].map(anchoredPath), ...droppedPaths])];
     this.log = this.#concealLog({ ...log, owned }, stacks);
     this.env = shownVariables(env, steps, [...inputs].flatMap(textsOf));
   }
@@ -124,10 +135,10 @@ export class Concealer {
       ...log,
       diagnostics: this.withSentencesAsText(log.diagnostics),
       owned: log.owned.map(resource),
-      tombstones: log.tombstones.map(([urn, one]) => [urn, fact(one)]),
+      tombstones: log.tombstones.map(([urn, one]) => [urn, withoutSourceValues(fact(one))]),
       open_intents: log.open_intents.map(({ intent, ...open }) => ({
         ...open,
-        intent: { ...intent, provider_fact: fact(intent.provider_fact) },
+        intent: { ...intent, provider_fact: withoutSourceValues(fact(intent.provider_fact)) },
       })),
     };
     return this.withoutCopies(concealed as unknown as Json) as unknown as LogSnapshot;
@@ -139,6 +150,10 @@ export class Concealer {
     const path = anchoredPath(keys);
     return isFreeForm(leaf, path) || this.#secretPaths.some((secretPath) => `${path}.`.includes(`${secretPath}.`));
   }
+}
+
+function withoutSourceValues(fact: ProviderFact): ProviderFact {
+  return { ...fact, desired: hideSourceValues(fact.desired) };
 }
 
 function shownVariables(env: JsonObject, steps: readonly Step[], shown: readonly string[]): JsonObject {

@@ -142,6 +142,11 @@ export class Ownership {
     return new Ownership(this.catalogues, fold.model);
   }
 
+  /** A new ownership in which `entry` stands for the one of its URN. */
+  withEntry(entry: Owned): Ownership {
+    return new Ownership(this.catalogues, { ...this.model, owned: new Map(this.model.owned).set(entry.urn, entry) });
+  }
+
   keyOf(urn: string): ResourceKey {
     const canonical = this.canonicalUrn(urn);
     return (this.#idKeys.get(canonical) ?? canonical) as ResourceKey;

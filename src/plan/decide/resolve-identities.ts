@@ -5,6 +5,7 @@
 
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
+import { takeOutLateSecrets } from '../../core/secrets/late-secrets.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { isKnown, lazily, type Value, type ValueObject } from '../../core/values/value.ts';
@@ -98,16 +99,17 @@ async function withReads({ access, ownership: read, sessionOf }: Resolving, prep
     const addresses = identifyingReads(item, prepared);
     const isNew = addresses.some((address) => !item.step.earlyReads?.addresses.includes(address));
     const isHeld = addresses.some((address) => prepared.declared.get(address)?.held !== null);
-    return isNew && !isHeld ? [{ step: item.step, addresses }] : [];
+    return isNew && !isHeld ? [{ item, addresses }] : [];
   });
   if (waiting.length === 0) return null;
   const ownership = await read();
   const live = new LiveSteps({ access, ownership, prepared: withKeysOf(ownership, prepared), sessionOf });
   await Promise.all([...new Set(waiting.flatMap(({ addresses }) => addresses))].map((one) => live.readReferred(one)));
   const steps = new Map<string, Step>();
-  for (const { step, addresses } of waiting) {
+  for (const { item, addresses } of waiting) {
+    const { step } = item;
     const answers = new Map([...live.results].filter(([address]) => addresses.includes(address)));
-    const answered = answers.size === addresses.length ? withAnswers(step, answers) : step;
+    const answered = answers.size === addresses.length ? withAnswers(item, answers) : step;
     if (answered !== step) steps.set(step.address, answered);
   }
   return steps.size === 0 ? null : steps;
@@ -128,15 +130,17 @@ function identifyingReads(item: PreparedStep, { declared }: Prepared): readonly 
 }
 
 /** The step with the read steps' results filled into its input. Unchanged if a template fails on them. */
-function withAnswers(step: Step, answers: ReadonlyMap<string, StepResult>): Step {
+function withAnswers({ step, spec }: PreparedStep, answers: ReadonlyMap<string, StepResult>): Step {
   const { inputWithReferences: _, earlyReads, ...rest } = step;
   const resolve = (value: Value) => resolveReferences(step, value, (address) => answers.get(address)) as ValueObject;
   const addresses = [...(earlyReads?.addresses ?? []), ...answers.keys()];
   try {
     const input = resolve(step.input);
+    const late = takeOutLateSecrets(spec, step.input, input);
     return {
       ...rest,
-      input,
+      input: late?.values ?? input,
+      ...(late && { secrets: new Map([...(step.secrets ?? []), ...late.secrets]) }),
       ...(step.modifiers && !isKnown(step.modifiers) && { modifiers: resolve(step.modifiers) }),
       earlyReads: { addresses, written: earlyReads?.written ?? step.input, answered: input },
     };

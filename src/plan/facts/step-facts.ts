@@ -27,6 +27,7 @@ import { withoutEmptiedLabels } from '../../playbook/edit/key-labels.ts';
 import type { WriteResult } from '../../providers/write-records.ts';
 import { comesFromList } from '../access/step-access.ts';
 import { awaitsManualRollout } from '../decide/is-outdated.ts';
+import { isRestated } from '../prepare/secret-sources.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
 import {
   withCarriedBaseline,
@@ -46,6 +47,7 @@ import {
 import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
 import { offerFact } from './offered-claim.ts';
 import { withPendingRemovals } from './pending-label-removals.ts';
+import { isChangedBy, mayChange, withPendingResults } from './pending-results.ts';
 import { changesOwnRelease, endsOptOut, releasesFromLock } from './protection-opt-out.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 import {
@@ -73,7 +75,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
   const { desired = run.declared, resourceId = run.liveId, origin = null } = overrides;
   const dependsOn = recordedDependencies(run);
   const protect = step.protect ?? takenProtection(run);
-  return {
+  return withPendingResults(run, {
     urn: overrides.urn ?? run.urn ?? '',
     provider: spec.provider,
     service: spec.service,
@@ -92,7 +94,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     ...(playbook === '' ? {} : { playbook }),
     ...memoryKey(run),
     ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
-  };
+  });
 }
 
 function memoryKey(run: DecidedStep): Pick<ProviderFact, 'memory'> {
@@ -161,7 +163,8 @@ function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
  * it if this run is interrupted.
  */
 export function intendedFact(run: DecidedStep): ProviderFact {
-  const asRead = withKeptBaseline(run, withVersions(writtenFact(run, run.liveId), currentVersions(run)));
+  const noted = withPendingResults(run, writtenFact(run, run.liveId), mayChange(run));
+  const asRead = withKeptBaseline(run, withVersions(noted, currentVersions(run)));
   const fact = withFollowedValues(run, withoutClearedFields(run, asRead, newestEntry(run)));
   if (!run.issuesKey) return fact;
   const seen = run.observation;
@@ -239,7 +242,7 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   const versions = isFinished ? currentVersions(run, result.resource) : loggedVersions(run);
   const completed = (fact: ProviderFact) => {
     const written = withVersions({ ...(hasCreated ? asCreated(fact, result) : fact), ...learned }, versions);
-    return withKeptBaseline(run, written, result.undeclared);
+    return withKeptBaseline(run, withPendingResults(run, written, isChangedBy(run, result)), result.undeclared);
   };
   // A write that did not finish may have sent some of its requests. Record their effect, because the next run needs it
   // to find the resource.
@@ -349,6 +352,7 @@ function hasOutdatedStep(run: DecidedStep): boolean {
  * account's key is left alone, because its newest fact tells its age.
  */
 function refreshesSources(run: DecidedStep, { results_of: sources = [], memory }: ProviderFact): boolean {
+  if (isRestated(run.owned)) return true;
   const logged = run.owned?.memory;
   const runsNewVersion = memory?.deployed !== undefined && memory.deployed.version !== logged?.deployed?.version;
   const hasSameSources = jsonEquals(sources, run.owned?.resultsOf ?? []) && hasSameVersions(memory, logged);

@@ -6,7 +6,7 @@ import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import { type InputSource, secretByKey, type Variables } from '../render/variables.ts';
 import { isFromSet } from '../render/workload.ts';
-import { secretOfUnknown, sourceOfResult } from '../secrets/deferred-secrets.ts';
+import { markResults, secretOfUnknown, sourceOfResult } from '../secrets/deferred-secrets.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { unlessFailing } from '../template/expression.ts';
 import type { Known } from '../template/known-values.ts';
@@ -164,11 +164,12 @@ function tracedSources([name = '', ...below]: Keys, { tracing }: Variables): rea
 
 /** A variable that reaches a secret input is secret everywhere, and rendering then starts over. */
 function seal(leaf: Rendered, keys: Keys, variables: Variables): Rendered {
-  if (leaf instanceof Secret || leaf === null) return leaf;
+  if (leaf === null) return leaf;
+  if (leaf instanceof Secret) return leaf.refs.length === 0 ? leaf : markResults(leaf);
   const value = leaf as Value;
   // The step that reads a payload makes a secret of it.
-  if (isUnknown(value) && value.refs.some(({ isPayload }) => isPayload)) return value;
-  if (isUnknown(value)) return secretOfUnknown(value, value.refs.map(sourceOfResult));
+  if (isUnknown(value) && value.refs.some(({ isPayload }) => isPayload)) return markResults(value);
+  if (isUnknown(value)) return secretOfUnknown(markResults(value), value.refs.map(sourceOfResult));
   variables.environment.markSecret(tracedSources(keys, variables));
   if (value === '') return value;
   variables.noteWrittenSecret();

@@ -4,7 +4,7 @@ import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, failure, scrubbed } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { mapLeaves } from '../../core/value-paths.ts';
-import { textWith } from '../../core/values/readable-unknowns.ts';
+import { PLAIN_WORD, textWith } from '../../core/values/readable-unknowns.ts';
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import {
   DeferredTemplate,
@@ -26,7 +26,7 @@ import {
   unknownOf,
   type Value,
 } from '../../core/values/value.ts';
-import { closePayload, lateSecret, sourceOfResult } from '../secrets/deferred-secrets.ts';
+import { closePayload, lateSecret, sourceOfResult, withSecretMarks } from '../secrets/deferred-secrets.ts';
 import type { Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
 import { type Expression, partsOf, TemplateError, unlessFailing } from '../template/expression.ts';
@@ -35,7 +35,7 @@ import { type Known, withoutDecimals } from '../template/known-values.ts';
 import { fingerprintOf, piecesOf, readPaths, requiredResults, valueSoFar } from '../template/lookahead.ts';
 import { asLoopResult, follow, Missing, type Path, readerOf } from '../template/path-lookup.ts';
 import { awaitedBy, isPending, NeedsResult } from '../template/pending-values.ts';
-import { markedSources, revealed, sourcesIn } from '../template/secret-propagation.ts';
+import { holdsSecret, markedSources, revealed, secretFiltersIn, sourcesIn } from '../template/secret-propagation.ts';
 
 export interface ResolvedReference {
   readonly reference: Reference;
@@ -152,7 +152,8 @@ function waitingValue(deferral: Deferral): Rendered {
   };
   const variables = [...readPaths(template, (name) => steps?.has(name) !== true, scope), ...(steps?.outputs ?? [])];
   const refs = [...(steps?.refs ?? []), ...awaitedBy(variables)];
-  const marked = markedIn(template);
+  const marksInside = markedIn(template).length === 0 && marksInRenderedText(deferral, variables);
+  const marked = marksInside ? refs.map(sourceOfResult) : markedIn(template);
   const sources = [...sourcesIn(variables), ...marked];
   const required = [...requiredResults(template, scope), ...filteredResults(template, scope)];
   scope.noteJoined?.(piecesOf(template, scope));
@@ -165,11 +166,30 @@ function waitingValue(deferral: Deferral): Rendered {
   // The filter `secret` may hide any of the template's parts.
   const publicText = refs.some(({ isIssued }) => isIssued) ? withoutStepNames(text) : text;
   const publicParts = marked.length > 0 ? null : [publicText, variables];
-  return lateSecret({ sources, refs, required, publicParts }, (results) => {
-    const value = later(results);
-    if (value !== OMITTED) return value;
-    throw failure('TEMPLATE_INVALID', "A step's result can't decide to omit a secret.", 'decide by a variable');
-  });
+  const hidden = awaitedBy(
+    readPaths({ parts: template.parts.flatMap(secretFiltersIn), whole: false }, () => true, scope),
+  );
+  return lateSecret(
+    { sources, refs: withSecretMarks(refs, marksInside ? refs : hidden), required, publicParts },
+    (results) => {
+      const value = later(results);
+      if (value !== OMITTED) return value;
+      throw failure('TEMPLATE_INVALID', "A step's result can't decide to omit a secret.", 'decide by a variable');
+    },
+  );
+}
+
+/** Whether a text that the template renders passes a value through the filter `secret`. Only a trial shows that. */
+function marksInRenderedText(deferral: Deferral, variables: Rendered): boolean {
+  const renders = (part: string | Expression): boolean =>
+    typeof part !== 'string' && (part.kind === 'render' || partsOf(part).some(renders));
+  if (!deferral.template.parts.some(renders) || holdsSecret(variables)) return false;
+  try {
+    return holdsSecret(evaluateInPart({ ...deferral }, (ref) => (ref.isPayload ? undefined : PLAIN_WORD)));
+  } catch (error) {
+    if (error instanceof DiagnosticError) return false;
+    throw error;
+  }
 }
 
 function shownPieces(deferral: Deferral): readonly Piece[] {

@@ -8,6 +8,7 @@ import {
   type Json,
   type Reference,
   type ReferenceLookup,
+  referenceText,
   requiredBy,
   resolveValue,
   sha256Hex,
@@ -30,7 +31,8 @@ export function lateSecret(
     payloads.length === 0 || publicParts === null
       ? null
       : sha256Hex(JSON.stringify(mapLeaves(publicParts, formOf))).slice(0, 12);
-  return new Secret({ sources: [...sources, ...payloads], refs, required, form }, read);
+  const marked = refs.filter(({ isSecret }) => isSecret);
+  return new Secret({ sources: [...sources, ...payloads], refs: withSecretMarks(refs, marked), required, form }, read);
 }
 
 /** The public text of a value that a module was given. It has no address, so that a step can be renamed. */
@@ -51,6 +53,24 @@ export function secretOfUnknown(unknown: Unknown, sources: readonly string[] = [
     const value = resolveValue(unknown, results, (template) => template.evaluate(results));
     return isKnown(value) ? value : undefined;
   });
+}
+
+/** The references, with the mark of a secret on each one that means the same result as one of `marked`. */
+export function withSecretMarks(refs: readonly Reference[], marked: readonly Reference[]): readonly Reference[] {
+  const texts = new Set(marked.map(referenceText));
+  return refs.map((ref) => (texts.has(referenceText(ref)) ? markedSecret(ref) : ref));
+}
+
+function markedSecret(ref: Reference): Reference {
+  return ref.isPayload || ref.isSecret ? ref : { ...ref, isSecret: true };
+}
+
+/** Marks each result that the value waits for as secret. The mark stays when the value is joined with others. */
+export function markResults<T extends Secret | Unknown>(value: T): T {
+  const refs = value.refs.map(markedSecret);
+  if (value instanceof Secret) return value.with({ refs }) as T;
+  const parts = value.parts?.map((part) => (typeof part === 'string' ? part : markedSecret(part))) ?? null;
+  return { ...value, refs, parts };
 }
 
 /** Makes a secret of an unknown value that refers to a payload. */

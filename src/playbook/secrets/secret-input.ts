@@ -1,14 +1,17 @@
 import { compareText } from '../../core/graph.ts';
 import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
-import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
+import { hasSecretForm, isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
+import { eachLeaf, isPosition, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
+import { NO_SECRET, PLAIN_WORD } from '../../core/values/readable-unknowns.ts';
 import { isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
+import { sampleOf } from '../render/deferred-templates.ts';
 import type { ExposedEnv } from '../render/environment-variables.ts';
 import type { Renderer } from '../render/render.ts';
+import { sourcesIn } from '../template/secret-propagation.ts';
 import { nodeAt, type TreeNode } from '../yaml/tree.ts';
 import { secretOfUnknown, sourceOfResult } from './deferred-secrets.ts';
 import { SHORTEST } from './tokens.ts';
@@ -42,7 +45,8 @@ export class SecretInput {
       if (takesSecrets) eachLeaf(this.#traced, (_, keys) => this.#markVariables(this.#traced, keys));
       return { input: {} };
     }
-    if (!takesSecrets && !renderer.hasSecrets) return { input: this.#input as ValueObject };
+    const mayRefuseResult = renderer.dependencies.size > 0 && Boolean(action.secretHints?.size);
+    if (!takesSecrets && !renderer.hasSecrets && !mayRefuseResult) return { input: this.#input as ValueObject };
     const input = mapLeaves(this.#input, (leaf, keys) => this.#takeOut(leaf, keys)) as ValueObject;
     if (this.#secrets.size === 0) return { input };
     // Facts list the sources in this order, which must not depend on the order of the playbook's keys.
@@ -122,8 +126,30 @@ export class SecretInput {
 
   #resultByPlace(result: Unknown, keys: Keys): Secret | null {
     const isName = result.refs.every(({ path }) => path === 'resource.name') && !this.#isMarked(keys);
-    if (isName || this.#refusesLiteral(keys) || !this.#isSecretPlace(this.#input, keys)) return null;
-    return secretOfUnknown(result, result.refs.map(sourceOfResult));
+    if (this.#refusesLiteral(keys)) return null;
+    if (!isName && this.#isSecretPlace(this.#input, keys))
+      return secretOfUnknown(result, result.refs.map(sourceOfResult));
+    return this.#resultByForm(result, keys, isName);
+  }
+
+  /** Judges a value that waits for results as the written-out one would be, with a plain word for each result. */
+  #resultByForm(result: Unknown, keys: Keys, isName: boolean): Secret | null {
+    const { action } = this.#of;
+    const hidesIt = action.traits?.findsSecretsByPlace === true;
+    if (action.kind === 'read' || !(hidesIt || action.secretHints?.has(String(keys[0])))) return null;
+    const isElement = isPosition(keys.at(-1) ?? '');
+    const isSecretWith = (word: string) => {
+      const sample = sampleOf(result, word);
+      // In `--api-key={{ steps.key.resource.name }}`, the option only names a secret.
+      return typeof sample === 'string' && hasSecretForm(sample, isElement && !(isName && sample.endsWith(`=${word}`)));
+    };
+    if (!isSecretWith(PLAIN_WORD)) return null;
+    const isWritten = isSecretWith(NO_SECRET);
+    // Such a kind refuses the value in any case once it is known. Until then, only a written password needs hiding.
+    if (!hidesIt && !isWritten) return null;
+    const traced = sourcesIn(memberAt(this.#traced, keys) ?? null);
+    const written = isWritten && traced.length === 0 ? [WRITTEN] : traced;
+    return secretOfUnknown(result, [...written, ...result.refs.map(sourceOfResult)]).with({ isByForm: true });
   }
 
   #refusesLiteral(keys: Keys): boolean {

@@ -109,7 +109,13 @@ export function markSecret(value: Rendered | undefined, operand: Expression, bud
 
 /** The sources of the values that an expression passes through the filter `secret`. */
 export function markedSources(expression: Expression): readonly string[] {
-  return isSecretFilter(expression) ? sourcesOf(expression) : partsOf(expression).flatMap(markedSources);
+  return secretFiltersIn(expression).flatMap(sourcesOf);
+}
+
+/** The outermost uses of the filter `secret` in a part of a template. */
+export function secretFiltersIn(part: string | Expression): readonly Expression[] {
+  if (typeof part === 'string') return [];
+  return isSecretFilter(part) ? [part] : partsOf(part).flatMap(secretFiltersIn);
 }
 
 /** `secret`, or `map('secret')`. */

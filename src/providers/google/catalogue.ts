@@ -34,6 +34,7 @@ import {
 } from './actions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { additionNotes } from './definition/request-additions.ts';
+import { answeredMark } from './generic/deletion/creation-marks.ts';
 import { dataStateOf, namesSource, withGuardOff } from './generic/deletion/data-state.ts';
 import { withShortReferences } from './generic/input/shorten-references.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
@@ -175,6 +176,10 @@ export const googleCatalogue: ProviderCatalogue = {
   results: {
     identifiers: ['name', 'id', 'projectId', 'selfLink', 'email', 'uniqueId', 'namespacedName', 'writerIdentity'],
     shapeOf: ({ name }) => actionNamed(name)?.action.result ?? actionNamed(name)?.definition.result ?? 'any',
+    identifyRead: (desired, resource) => ({
+      id: textAt(desired, 'name') || textAt(resource, 'name'),
+      creationMark: answeredMark(resource),
+    }),
     overlapOf: overlapOfUpdate,
   },
   lateValues: {

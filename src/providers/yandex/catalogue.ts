@@ -140,6 +140,8 @@ export const yandexCatalogue: ProviderCatalogue = {
       const shape = resultShape(definition);
       return verb === 'list' || verb === 'discover' ? { keys: { resources: { items: shape } } } : shape;
     },
+    // A resource that is made again gets another id.
+    identifyRead: (_, resource) => ({ id: textAt(resource, 'id') }),
     overlapOf,
   },
   lateValues: {

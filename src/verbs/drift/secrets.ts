@@ -1,19 +1,37 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { Secret } from '../../core/secrets/secret.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { Secret } from '../../core/secrets/secret.ts';
 import { hideLike, redactedPlaces } from '../../core/secrets/secret-keys.ts';
-import { placedSecrets } from '../../core/secrets/secret-sources.ts';
+import { placedSecrets, ResolvedSecrets, SOURCES } from '../../core/secrets/secret-sources.ts';
 import { uncomparedPlaces } from '../../core/secrets/uncompared-secrets.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { placeText } from '../../core/value-paths.ts';
-import { display, type Json, objectOf } from '../../core/values/value.ts';
+import { isHiddenSource } from '../../core/values/redaction-marks.ts';
+import { display, type Json, type JsonObject, listOf, objectOf } from '../../core/values/value.ts';
 
 /** A fact's declaration, with the secrets that its step has today. An older fact may hold them in clear. */
 export function withSecretsOf(step: Step | undefined, fromFact: Declaration): Declaration {
   if (step?.secrets === undefined) return fromFact;
   const desired = objectOf(hideLike(display(fromFact.desired), [display(step.input)]));
-  const known = placedSecrets(step).filter(({ secret }) => secret.refs.length === 0);
-  return withSecrets(new Map(known.map(({ place, secret }) => [place, secret])), { ...fromFact, desired });
+  const known = placedSecrets(step).flatMap(({ place, secret }) => {
+    const applied = secret.refs.length === 0 ? secret : withLoggedResults(secret, place, desired);
+    return applied === null ? [] : [[place, applied] as const];
+  });
+  return withSecrets(new Map(known), { ...fromFact, desired });
+}
+
+/** A value that only its form makes secret, with the public results that its fact has. Null if that lacks one. */
+function withLoggedResults(secret: Secret, place: string, desired: JsonObject): Secret | null {
+  const entry = listOf(desired[SOURCES]).find((one) => objectOf(one)['name'] === place);
+  const from = listOf(objectOf(entry)['from']);
+  if (!secret.isByForm || from.length !== secret.refs.length || from.some(isHiddenSource)) return null;
+  try {
+    const value = new ResolvedSecrets(new Map([[place, secret]]), { [SOURCES]: [entry ?? null] }).reveal(secret);
+    return value === undefined ? null : Secret.of(value, ...secret.sources);
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
+  }
 }
 
 /** Gives the declaration its hidden values, which are `known` by their places. */

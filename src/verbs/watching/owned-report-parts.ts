@@ -1,10 +1,12 @@
 // The parts that the reports on owned resources share: `drift`, `orphans` and `log owned`.
+
 import { advice, type Hint, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { OrphanEntry } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, NO_LOG, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
+import { hideSourceValues } from '../../core/secrets/logged-sources.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import type { CloudAccess } from '../../ownership/cloud-readers.ts';
@@ -55,7 +57,7 @@ export function reportEntry(ownership: Ownership, { marks }: LogState, item: Own
     urn: item.urn,
     stack: item.stack,
     resource_type: item.resourceType,
-    last_desired: item.lastDesired,
+    last_desired: hideSourceValues(item.lastDesired),
     last_execution_id: item.lastExecutionId,
     since: since === null ? null : new Date(since).toISOString(),
     protected: isProtected(protectionOf(ownership, item)),

@@ -6,7 +6,7 @@ import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
 import { isRelated, withoutPositions } from '../../core/value-paths.ts';
-import { canonicalJson, isJsonObject, type Json } from '../../core/values/value.ts';
+import { canonicalJson, isJsonObject, type Json, jsonEquals, listOf, objectOf } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import {
   changeDetail,
@@ -140,14 +140,28 @@ function changedSources(from: Json, to: Json): readonly EntryDetail[] {
   const [before, after] = [sourcesByPlace(from), sourcesByPlace(to)];
   const places = [...new Set([...before.keys(), ...after.keys()])];
   const changed = places.filter((place) => before.get(place) !== after.get(place));
-  if (changed.length === 0) return [fieldDetail('the expression of a secret changed', places.join(' or '))];
-  return changed.map((place) =>
-    changeDetail(
-      `the source of the secret in ${place}`,
-      before.get(place) ?? '(not set)',
-      after.get(place) ?? '(removed)',
+  const renewed = renewedPlaces(from, to).filter((place) => !changed.includes(place));
+  if (changed.length + renewed.length === 0)
+    return [fieldDetail('the expression of a secret changed', places.join(' or '))];
+  return [
+    ...changed.map((place) =>
+      changeDetail(
+        `the source of the secret in ${place}`,
+        before.get(place) ?? '(not set)',
+        after.get(place) ?? '(removed)',
+      ),
     ),
-  );
+    ...renewed.map((place) => fieldDetail(`the source of the secret in ${place} has changed`, after.get(place) ?? '')),
+  ];
+}
+
+/** The places whose sources differ. Two that read the same have a secret result that was written or made again. */
+function renewedPlaces(from: Json, to: Json): readonly string[] {
+  const before = new Map(listOf(from).map((entry) => [objectOf(entry)['name'], objectOf(entry)['from']]));
+  const renewed = listOf(to)
+    .map(objectOf)
+    .filter(({ name, from: now }) => !jsonEquals(before.get(name), now));
+  return renewed.map(({ name }) => escapeText(String(name)));
 }
 
 export function spellingDetails(

@@ -1,4 +1,5 @@
 import { isModifier, REMADE_VERSION, SOURCE_CONTENT } from '../../core/changes/differences.ts';
+import { isOrigin } from '../../core/secrets/secret-results.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { inlineValue, isLongText, remarkedValue } from '../../core/text/inline-value.ts';
 import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
@@ -86,9 +87,13 @@ export function sourcesByPlace(sources: Json): ReadonlyMap<string, string> {
   return new Map(
     listed.map(({ name, from = [] }) => [
       escapeText(String(name)),
-      [...new Set([from].flat().map(valueText))].join(', '),
+      [...new Set([from].flat().map(sourceText))].join(', '),
     ]),
   );
+}
+
+function sourceText(source: Json): string {
+  return isOrigin(source) ? escapeText(`${source['@result']} of ${source.id}`) : valueText(source);
 }
 
 function sourceTexts(sources: Json): readonly string[] {

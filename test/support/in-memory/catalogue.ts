@@ -155,6 +155,7 @@ export const memoryCatalogue: ProviderCatalogue = {
   results: {
     identifiers: ['name', 'id'],
     shapeOf: () => 'any',
+    identifyRead: (_, resource) => ({ id: String(resource['name']) }),
     overlapOf: () => 'some',
   },
   lateValues: {

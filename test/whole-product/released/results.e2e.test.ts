@@ -13,7 +13,7 @@ function resourcesIn(cwd: string) {
   return [stateOf('google.json').resources, stateOf('yc.json').services];
 }
 
-test.each(['app', 'db', 'data', 'yc-db'])(
+test.each(['app', 'db', 'url', 'data', 'yc-db'])(
   'the stack %s has a clean plan, and its apply sends and rotates nothing',
   async (stack) => {
     const cwd = leftFolder(RESULTS);
@@ -21,7 +21,9 @@ test.each(['app', 'db', 'data', 'yc-db'])(
     const planArgs = ['plan', '--stack', stack, '--emulator', '--detailed-exitcode'];
     const plan = await built(cwd, ...planArgs);
     expect(plan.code).toBe(0);
-    const applied = await built(cwd, 'apply', '--emulator', '--confirm', plan.document.digest);
+    // No plan stores a playbook with a written-out password.
+    const playbook = stack === 'url' ? ['--stack', stack] : [];
+    const applied = await built(cwd, 'apply', ...playbook, '--emulator', '--confirm', plan.document.digest);
     expect([applied.code, changedIn(applied.document)]).toEqual([0, []]);
     expect(resourcesIn(cwd)).toEqual(before);
     expect((await json(cwd, ...planArgs)).code).toBe(0);
@@ -46,10 +48,46 @@ test('the pending plan that blocked a table applies by its digest, and changes o
   expect(changedIn(document)).toEqual(['dataset']);
 });
 
-test('the password that 0.16.0 logged beside a result is not sent again', async () => {
+const USERS = { app: ['reader', 'copied', 'service'], 'yc-db': ['reader'] };
+const SECRET_SOURCE = /"from":\s*\[\s*"canary|(comes from|secret in \S+:) +"?canary/;
+
+test.each(Object.entries(USERS))(
+  'no command prints the secret results that the stack %s logged',
+  async (stack, users) => {
+    const cwd = leftFolder(RESULTS);
+    const logged = () => readFileSync(join(cwd, '.infra/emulator/eventlog.jsonl'), 'utf8');
+    const before = logged();
+    expect(before).toMatch(SECRET_SOURCE);
+    const { document: plan } = await built(cwd, 'plan', '--stack', stack, '--emulator');
+    const urns = plan.steps.flatMap(({ address, urn }: Record<string, string>) =>
+      users.includes(address ?? '') ? urn : [],
+    );
+    expect(urns).toHaveLength(users.length);
+    const lines = [
+      ...['plan', 'destroy', 'drift', 'history'].map((verb) => [verb, '--stack', stack]),
+      ['log', 'show'],
+      ['log', 'owned'],
+      ...urns.flatMap((urn: string) => ['why', 'forget'].map((verb) => [verb, urn])),
+    ];
+    for (const line of lines) {
+      const printed = JSON.stringify((await json(cwd, ...line, '--emulator')).document);
+      expect(printed, line.join(' ')).toMatch(/"urn"/);
+      expect(printed, line.join(' ')).not.toMatch(SECRET_SOURCE);
+    }
+    await json(cwd, 'apply', '--emulator', '--confirm', plan.digest);
+    const added = logged().slice(before.length);
+    expect(added).not.toMatch(SECRET_SOURCE);
+    expect(added.match(/"@result"/g)).toHaveLength(users.length);
+  },
+);
+
+test.each([
+  ['app', ['--set', 'seed=another'], ['topic', 'reader']],
+  ['app', ['--set', 'image=shop:2'], ['service']],
+])('the first apply of %s with %s sends a logged secret result only if it changes', async (stack, flags, changed) => {
   const cwd = leftFolder(RESULTS);
-  const before = resourcesIn(cwd);
-  const { digest } = (await built(cwd, 'plan', '--stack', 'url', '--emulator')).document;
-  const { code, document } = await built(cwd, 'apply', '--emulator', '--confirm', digest);
-  expect([code, changedIn(document), resourcesIn(cwd)]).toEqual([0, [], before]);
+  const { digest } = (await json(cwd, 'plan', '--stack', stack, '--emulator', ...flags)).document;
+  const { code, document } = await json(cwd, 'apply', '--emulator', '--confirm', digest);
+  expect([code, changedIn(document)]).toEqual([0, changed]);
+  expect((await json(cwd, 'plan', '--stack', stack, '--emulator', '--detailed-exitcode', ...flags)).code).toBe(0);
 });

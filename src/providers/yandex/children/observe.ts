@@ -200,7 +200,10 @@ function appliedValues(definition: ChildKind, target: ChildTarget, { parent, ite
   if (definition.child.keyOf === undefined) {
     if (markerOf(item) === null) return objectOf(recorded ?? displayObject(desired));
     const candidates = [displayObject(desired), objectOf(interrupted?.fact?.desired), objectOf(recorded)];
-    return candidates.find((values) => shortDigest(values) === markerOf(item)?.spec) ?? {};
+    // A version never changes. The digest of one that a release up to 0.16.0 added covers its secret results' values.
+    const isLogged = SOURCES in objectOf(recorded) && target.resourceId === childId(parent, item.key);
+    const marked = candidates.find((values) => shortDigest(values) === markerOf(item)?.spec);
+    return marked ?? (isLogged ? objectOf(recorded) : {});
   }
   // A namesake in another parent never got the logged values: a restored cluster's user has the backup's password.
   // The values tell their parent too, because the read before a write has the live id in place of the logged one.

@@ -20,10 +20,17 @@ const SOURCES = {
   livePassword: 'Zq7livePasswordInUrlX90',
   describedVariable: 'Zq7describedVariableX81',
   describedSecret: 'Zq7describedSecretX82',
+  markedResult: 'Zq7markedResultX83',
+  besideResult: 'Zq7besideAResultX84',
   token: TOKEN,
 };
 
-const ENV = { DB_PASSWORD: SOURCES.variableByName, PLAIN: SOURCES.variableByFilter, KEPT: SOURCES.versionPayload };
+const ENV = {
+  LOGIN: SOURCES.besideResult,
+  DB_PASSWORD: SOURCES.variableByName,
+  PLAIN: SOURCES.variableByFilter,
+  KEPT: SOURCES.versionPayload,
+};
 const JOB = `${PROJECT}/locations/europe-west1/jobs/report`;
 const TARGET = { uri: 'https://shop.example/report', httpMethod: 'POST' };
 const BOOK = ['playbook.yaml', '--set', `api_token=${SOURCES.setFlag}`];
@@ -35,6 +42,8 @@ const VARIABLES = {
   MARKED: '{{ env.PLAIN | secret }}',
   GIVEN: '{{ workload.api_token }}',
   STORED: '{{ steps.payload.value }}',
+  RESULT: 'x-{{ steps.old.resource.template.containers[0].env[2].value | secret }}',
+  BY_FORM: 'postgres://app:{{ env.LOGIN }}@{{ steps.old.resource.uid }}/shop',
 };
 
 function writePlaybook(cloud: Cloud): void {
@@ -78,7 +87,13 @@ async function openWithCanaries(): Promise<Cloud> {
   const cloud = await openProject();
   const reader = '{ reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }';
   cloud.writeText('.config/infra/config.yaml', `expose_env: [${Object.keys(ENV)}]\ncredentials: ${reader}\n`);
-  const containers = [container({ UPSTREAM: SOURCES.describedVariable, DB_PASSWORD: SOURCES.describedSecret })];
+  const containers = [
+    container({
+      UPSTREAM: SOURCES.describedVariable,
+      DB_PASSWORD: SOURCES.describedSecret,
+      SENTRY: SOURCES.markedResult,
+    }),
+  ];
   await cloud.outOfBand(
     'POST',
     `/v2/${SERVICE.replace(/\/web$/, '')}?serviceId=web-old`,
@@ -88,7 +103,7 @@ async function openWithCanaries(): Promise<Cloud> {
   writePlaybook(cloud);
   expectExit(await cloud.run(['apply', ...BOOK, '--confirm', await digestOf(cloud, 'apply', BOOK, ENV)], ENV), 0);
   const sent = JSON.stringify(await cloud.outOfBand('GET', `/v2/${SERVICE}`, undefined, 'run'));
-  for (const canary of [...Object.values(ENV), SOURCES.setFlag]) expect(sent).toContain(canary);
+  for (const canary of [...Object.values(ENV), SOURCES.setFlag, SOURCES.markedResult]) expect(sent).toContain(canary);
   await changeByHand(cloud);
   return cloud;
 }
@@ -126,7 +141,7 @@ export const GOOGLE: CanaryProject = {
   },
   // The lines of `exec` are results, and an import declares.
   shownBy(verb, line) {
-    if (verb === 'exec') return [SOURCES.describedVariable];
+    if (verb === 'exec') return [SOURCES.describedVariable, SOURCES.markedResult];
     return verb === 'import' && !line.includes('--unmanaged') ? [SOURCES.liveHeader] : [];
   },
 };

@@ -464,8 +464,12 @@ function keysBesideFields(
     ...omit(displayObject(desired), Object.keys(fields)),
     ...omit(applied ?? {}, Object.keys(desired)),
     ...(comparesRevision && { [REVISION]: applied[REVISION] ?? null }),
-    ...(mergeHistory.sources !== undefined && !isWritten && { [SOURCES]: mergeHistory.sources }),
+    ...(mergeHistory.sources !== undefined && !isWritten && { [SOURCES]: sourcesOfLive(mergeHistory) }),
   };
+}
+
+function sourcesOfLive({ sources = null, secrets }: MergeHistory): Json {
+  return secrets?.withMatchedSources(sources) ?? sources;
 }
 
 /** The top-level fields with a changed leaf or an unknown value, and the modifiers that send fields again. */

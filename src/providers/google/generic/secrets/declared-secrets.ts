@@ -2,7 +2,7 @@ import { DiagnosticError } from '../../../../core/diagnostics.ts';
 import { type Secret, STORED } from '../../../../core/secrets/secret.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import { isAtOrBelow, type Keys, withoutPositions } from '../../../../core/value-paths.ts';
-import { isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { display, isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../read-records.ts';
 import type { Resource } from '../model/resource.ts';
 import { revisedFields } from '../write/edit.ts';
@@ -22,6 +22,9 @@ export class DeclaredSecrets {
   readonly #resource: Resource;
   readonly #values = new Map<string, Json>();
   readonly #stored = new Set<string>();
+  /** The declared entries of `@sources`, by the path of their secret. */
+  readonly #sources = new Map<string, Json>();
+  readonly #matched = new Set<string>();
 
   constructor(
     resource: Resource,
@@ -33,6 +36,8 @@ export class DeclaredSecrets {
       const value = valueIfKnown(resolved, secret);
       if (value !== undefined) this.#values.set(path, value);
       if (secret.sources.includes(STORED)) this.#stored.add(path);
+      if (secret.refs.length > 0)
+        this.#sources.set(path, display(listAt(desired, SOURCES)[this.#sources.size] ?? null));
     }
   }
 
@@ -50,7 +55,20 @@ export class DeclaredSecrets {
   matches(keys: Keys, live: Json): boolean | undefined {
     const verdict = this.#verdict(keys, live);
     if (verdict !== undefined) this.compared.add(keys.join('.'));
+    if (verdict === true) this.#matched.add(keys.join('.'));
     return verdict;
+  }
+
+  /**
+   * The sources that were `sent`, with the declared ones for each secret whose live value has matched. A new source
+   * with the same value leaves nothing to send.
+   */
+  withMatchedSources(sent: Json): Json {
+    if (![...this.#sources.keys()].some((path) => this.#matched.has(path))) return sent;
+    const nameOf = (entry: Json) => objectOf(entry)['name'];
+    return [...this.#sources].flatMap(([path, entry]) =>
+      this.#matched.has(path) ? [entry] : listOf(sent).filter((one) => nameOf(one) === nameOf(entry)),
+    );
   }
 
   #verdict(keys: Keys, live: Json): boolean | undefined {
