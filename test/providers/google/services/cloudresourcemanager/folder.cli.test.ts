@@ -237,7 +237,7 @@ it.concurrent('a rename that loses its name to a sibling explains that names are
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'three', was: { display_name: 'one' } })] });
   const { plan } = await cloud.plan();
-  // Injected faults simulate someone taking the name between the re-plan and the write.
+  // Injected faults simulate someone taking the name between the last read and the write.
   cloud.emulator.addFault({
     method: 'PATCH',
     path: '^/v3/folders/1',
@@ -250,7 +250,7 @@ it.concurrent('a rename that loses its name to a sibling explains that names are
   cloud.emulator.addFault({
     method: 'GET',
     path: '^/v3/folders\\?',
-    nth: 2,
+    nth: 3,
     times: 100,
     action: {
       kind: 'respond',

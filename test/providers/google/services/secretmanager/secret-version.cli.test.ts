@@ -95,7 +95,7 @@ it.each([
   await addByHand(cloud);
   const { digest } = await planSteps(cloud, [secret, version({ revision: 2 })]);
   cloud.emulator.addFault({ path: ':addVersion', action: { kind } });
-  cloud.emulator.addFault({ path: '/versions$', nth: 2, action: { kind: 'respond', status: 400, body: 'no' } });
+  cloud.emulator.addFault({ path: '/versions$', nth: 3, action: { kind: 'respond', status: 400, body: 'no' } });
   expect(stepAt((await cloud.apply(digest)).report, 'v').outcome).toBe('uncertain');
   cloud.emulator.clearFaults();
   cloud.resetRequests();

@@ -188,7 +188,7 @@ it('deletes only the generation that it has read, also in a resent request', asy
   // The apply reads the former object, and its first delete gets no response.
   await overwrite(cloud);
   const path = '/o/app';
-  cloud.emulator.addFault({ method: 'GET', path, times: 1, action: { kind: 'respond', status: 200, body: live } });
+  cloud.emulator.addFault({ method: 'GET', path, times: 2, action: { kind: 'respond', status: 200, body: live } });
   cloud.emulator.addFault({ method: 'DELETE', path, times: 1, action: { kind: 'reset' } });
   cloud.resetRequests();
   const ended = await cloud.run(['apply', 'playbook.yaml', '--prune', '--confirm', String(plan.digest)]);
