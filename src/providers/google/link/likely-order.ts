@@ -57,12 +57,12 @@ export function likelyDraft(draft: Draft): Draft {
 const likelyValues = onceWeakly((desired: ValueObject) => withLikely(desired) as ValueObject);
 
 /** Gives the filled values the form in which a kind's rules of order expect them. Null if the kind refuses them. */
-function asLiterals({ spec, desired }: Draft, filled: ValueObject): ValueObject | null {
+function asLiterals({ spec, resource, desired }: Draft, filled: ValueObject): ValueObject | null {
   const { reparse, input = [] } = actionNamed(spec.name)?.action ?? {};
   const isFilled = (key: string) => filled[key] !== desired[key];
   if (reparse !== undefined) {
-    // Checking a whole input is slow, and the rules take any spelling of the other fields.
-    if (!isFilled('name') && !isFilled('parent')) return filled;
+    // Checking a whole input is slow. The rules need only a name that fits the kind, and take any spelling of a field.
+    if ((!isFilled('name') && !isFilled('parent')) || resource?.urn(filled) != null) return filled;
     const parsed = reparse(filled);
     return parsed.problems.every(({ isFormat }) => isFormat) ? parsed.desired : null;
   }

@@ -204,6 +204,18 @@ describe('new code is deployed', () => {
     expect(cloud.writes).toEqual([expect.stringMatching(/upload/), expect.stringMatching(/functions\/hook/)]);
     expect(stepAt((await cloud.plan()).plan, 'hook').change).toBe('none');
   });
+
+  it('if the upload makes the object again, so that the plan does not know its results', async () => {
+    const cloud = await openProject();
+    const stepsWith = (content: string) => [bucket('acme-src'), zip('acme-src', content), hook(OF_UPLOAD)];
+    await applySteps(cloud, stepsWith('one'));
+    await cloud.outOfBand('DELETE', '/storage/v1/b/acme-src/o/code%2Fapp.zip');
+    const { unknown, diagnostics } = stepAt(await planSteps(cloud, stepsWith('two')), 'hook');
+    expect([...unknown, ...diagnostics.map(({ code }) => code)]).toEqual(['buildConfig', 'SOURCE_CHANGED']);
+    cloud.resetRequests();
+    await cloud.applied();
+    expect(cloud.writes).toEqual([expect.stringMatching(/upload/), expect.stringMatching(/functions\/hook/)]);
+  });
 });
 
 describe('a name that starts with a result', () => {
