@@ -168,7 +168,7 @@ describe('new code is deployed', () => {
   const owner = google('project', 'cloudresourcemanager.projects.describe', { project_id: ID });
   const bucket = (name: string) => google('bucket', 'storage.buckets.ensure', { name, project: ID, location: 'EU' });
   const zip = (inBucket: string, content: string) =>
-    google('zip', 'storage.buckets.objects.ensure', { bucket: inBucket, name: 'code/app.zip', content });
+    google('zip', 'storage.buckets.objects.ensure', { bucket: inBucket, name: 'v1/code/app.zip', content });
   const hook = (storageSource: object) =>
     google('hook', 'cloudfunctions.functions.ensure', {
       name: `${PROJECT}/locations/europe-west1/functions/hook`,
@@ -176,7 +176,7 @@ describe('new code is deployed', () => {
     });
   const OF_BUCKET = '{{ steps.bucket.resource.name }}';
   const OF_UPLOAD = { bucket: '{{ steps.zip.resource.bucket }}', object: '{{ steps.zip.resource.name }}' };
-  const byName = { bucket: OF_BUCKET, object: 'code/app.zip' };
+  const byName = { bucket: OF_BUCKET, object: 'v1/code/app.zip' };
 
   it.each<[string, (content: string) => readonly Step[]]>([
     ["the bucket's step", (content) => [bucket('acme-src'), zip('acme-src', content), hook(byName)]],
@@ -209,7 +209,7 @@ describe('new code is deployed', () => {
     const cloud = await openProject();
     const stepsWith = (content: string) => [bucket('acme-src'), zip('acme-src', content), hook(OF_UPLOAD)];
     await applySteps(cloud, stepsWith('one'));
-    await cloud.outOfBand('DELETE', '/storage/v1/b/acme-src/o/code%2Fapp.zip');
+    await cloud.outOfBand('DELETE', '/storage/v1/b/acme-src/o/v1%2Fcode%2Fapp.zip');
     const { unknown, diagnostics } = stepAt(await planSteps(cloud, stepsWith('two')), 'hook');
     expect([...unknown, ...diagnostics.map(({ code }) => code)]).toEqual(['buildConfig', 'SOURCE_CHANGED']);
     cloud.resetRequests();
