@@ -45,10 +45,9 @@ export async function followAdvice(
     if (last?.code === 0) return last;
     place.wait(pause);
     const advice = last?.printed.replace(/\s+/g, ' ') ?? 'Apply again.';
-    const recoveries = recoveriesIn(advice, pause);
-    if (recoveries.length === 0 && !PLAN_AGAIN.test(advice) && !APPLY_AGAIN.test(advice))
+    if (![APPLY_AGAIN, PLAN_AGAIN, RECOVER].some((words) => advice.match(words)))
       throw new Error('the advice is not understood');
-    for (const words of recoveries) shown(words.join(' '), await place.run(...words));
+    for (const words of recoveriesIn(advice, pause)) shown(words.join(' '), await place.run(...words));
     if (!APPLY_AGAIN.test(advice)) {
       const plan = shown('plan', await planIn(place));
       [digest, last] = [plan.digest, plan];
