@@ -44,7 +44,7 @@ const REFUSED = ['json', '0123456789ab'];
 /** The commands that find or keep something in each cloud's project. */
 const EXITING_2: Readonly<Record<string, readonly string[]>> = {
   Google: ['destroy', 'drift', 'orphans'],
-  Yandex: ['destroy', 'drift'],
+  Yandex: ['destroy', 'drift', 'orphans'],
 };
 
 function exitCodeOf({ cloud }: CanaryProject, verb: string, line: Line): number {

@@ -7,7 +7,13 @@ import { google, type Step, yamlText } from '../../support/cloud/playbooks.ts';
 import { openProject, PROJECT } from '../../support/cloud/resources.ts';
 import { filesBelow, leaksOf } from '../../support/safety/canary.ts';
 import { container, SERVICE, service } from '../../support/scenes/secrets.ts';
-import { declareServices, EVERYTHING, only, openYcWithKnobs } from '../../support/yandex-services/steps.ts';
+import {
+  declareServices,
+  EVERYTHING,
+  only,
+  openServices,
+  openYcWithKnobs,
+} from '../../support/yandex-services/steps.ts';
 
 const [FIRST, SECOND] = ['k7q2m9x4w8-first', 'z3v6n1b5c0-second'];
 const TEXT = 'h8j2d4f6g1-text';
@@ -131,6 +137,24 @@ describe.each([
     expect((await written(cloud)).toSorted()).toEqual(['other', 'user']);
     expect(await changes(cloud)).toEqual([]);
   });
+});
+
+it("a Lockbox version is kept although its marker is a digest of the result's value, as up to 0.16.0", async () => {
+  const cloud = await openServices({
+    source: ['iam.service_account', { name: 'seeds', labels: { seed: FIRST } }],
+    secret: ['lockbox.secret', { name: 'app' }],
+    copy: ['lockbox.version', { lockbox_dependency: 'secret', key: 'seed', data: SEED }],
+  });
+  cloud.fake.change(({ services }) => {
+    const version = Object.values(services['lockbox secret'] ?? {})[0]?.parts['versions']?.at(-1) ?? {};
+    const description = String(version['description']).replace(
+      /(spec\W)\w+/,
+      (_, key) => key + 'a'.repeat(_.length - key.length),
+    );
+    expect(description).not.toBe(version['description']);
+    Object.assign(version, { description });
+  });
+  expect(await changes(cloud)).toEqual([]);
 });
 
 const OLD = `${SERVICE}-old`;

@@ -20,6 +20,7 @@ const SOURCES = {
   liveVariable: 'Yq7liveVariableX94',
   liveArgument: 'Yq7liveArgumentX95',
   liveSecret: 'Yq7liveSecretVariableX96',
+  markedResult: 'yq7-marked-result-x97',
 };
 
 const ENV = { DB_PASSWORD: SOURCES.password, KEPT: SOURCES.entry };
@@ -29,11 +30,15 @@ const CONTAINER_URN = `yandex:serverless:serverless_container:${FOLDER}/acme/sho
 
 const entry = (key: string, data: string) => ['lockbox.version', { lockbox_dependency: 'secret', key, data }] as const;
 
+const OTHERS_ACCOUNT = 'ajeothers00000000001';
+
 const STEPS: Steps = {
   ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'account', 'kms', 'secret', 'password', 'key', 'signer'),
   ...only(EVERYTHING, 'reader', 'pg', 'owner', 'container'),
   payload: entry('kept', '{{ env.KEPT }}'),
   given: entry('given', '{{ workload.api_token }}'),
+  old: ['iam.service_account', { id: OTHERS_ACCOUNT }, { action: 'yandex.iam.service_account.get' }],
+  marked: entry('marked', '{{ steps.old.resource.labels.seed | secret }}'),
   direct: [
     'postgresql.user',
     { cluster_dependency: 'pg', name: 'direct', password: '{{ env.DB_PASSWORD }}' },
@@ -52,6 +57,16 @@ async function openWithCanaries(): Promise<YcCloud> {
   const cloud = await openYcWithKnobs();
   const config = '.config/infra/config.yaml';
   cloud.writeText(config, `${cloud.readText(config)}expose_env: [${Object.keys(ENV)}]\n`);
+  cloud.fake.change(({ services }) => {
+    const row = {
+      id: OTHERS_ACCOUNT,
+      folder_id: FOLDER,
+      name: 'old',
+      created_at: '2020-01-01T00:00:00Z',
+      labels: { seed: SOURCES.markedResult },
+    };
+    services['iam service-account'] = { [OTHERS_ACCOUNT]: { id: OTHERS_ACCOUNT, folderId: FOLDER, row, parts: {} } };
+  });
   declareServices(cloud, STEPS, { outputs: OUTPUTS });
   expectExit(await cloud.run(['apply', ...BOOK, '--confirm', await digestOf(cloud, 'apply', BOOK, ENV)], ENV), 0);
   cloud.fake.change(({ services }) => {
@@ -68,7 +83,11 @@ async function openWithCanaries(): Promise<YcCloud> {
 function entriesIn(cloud: YcCloud): readonly string[] {
   const entries = objectsAt(theOne(cloud, 'lockbox secret').parts['versions']?.at(-1) ?? {}, 'entries');
   const stored = (key: string) => String(entries.find((one) => one['key'] === key)?.['text_value']);
-  expect([stored('kept'), stored('given')]).toEqual([SOURCES.entry, SOURCES.setFlag]);
+  expect([stored('kept'), stored('given'), stored('marked')]).toEqual([
+    SOURCES.entry,
+    SOURCES.setFlag,
+    SOURCES.markedResult,
+  ]);
   const privateKey = JSON.parse(stored('authorized_key')).private_key.replace(/-----.*?-----|\s/g, '');
   return [stored('password'), stored('secret_access_key'), privateKey];
 }
@@ -94,5 +113,6 @@ export const YANDEX: CanaryProject = {
       return { cloud, endpoint: '', canaries: [...Object.values(SOURCES), ...entriesIn(cloud)] };
     };
   },
-  shownBy: () => [],
+  // The lines of `exec` are results, and a list of unmanaged resources has their labels.
+  shownBy: (verb) => (['exec', 'orphans'].includes(verb) ? [SOURCES.markedResult] : []),
 };
