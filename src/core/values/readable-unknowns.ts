@@ -34,11 +34,12 @@ export function textWith(pieces: readonly Piece[], word: string): string {
 
 /**
  * Returns a function that rewords the placeholders of the unknown values in `values`, in any data made from them. Null
- * if there is nothing to reword.
+ * if there is nothing to reword. Once an apply has ended, a result that is still unknown is `isMissing`, even a declared
+ * one.
  */
-export function rewording(values: Value, showsHashes: boolean): (<T>(data: T) => T) | null {
+export function rewording(values: Value, showsHashes: boolean, isMissing = false): (<T>(data: T) => T) | null {
   const texts = new Map<string, string>();
-  const withheld = resultsInSecrets(values);
+  const withheld = isMissing ? new Set(referencesIn(values).map(referenceText)) : resultsInSecrets(values);
   for (const { unknown } of unknownsIn(values)) {
     const [placeholder, text] = [String(display(unknown)), readableText(unknown, showsHashes, withheld)];
     if (text !== placeholder) texts.set(placeholder, text);

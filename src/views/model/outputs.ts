@@ -16,8 +16,10 @@ function rowsOf(outputs: JsonObject, shown = (value: Json) => value) {
   );
 }
 
-export function withReadableOutputs(plan: Plan, detail: Detail): Plan {
-  const reword = plan.unknown_outputs && rewording(plan.unknown_outputs, wantsEverything(detail));
+type WithOutputs = Pick<Plan, 'outputs' | 'output_changes' | 'unchanged_outputs' | 'unknown_outputs'>;
+
+export function withReadableOutputs(plan: WithOutputs, detail: Detail, hasEnded = false): WithOutputs {
+  const reword = plan.unknown_outputs && rewording(plan.unknown_outputs, wantsEverything(detail), hasEnded);
   if (!reword) return plan;
   const { outputs, output_changes } = plan;
   // A replaced resource gets its name again, and a change needs two sides that differ.

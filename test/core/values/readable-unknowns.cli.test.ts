@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { backend, proxy, shop, URI } from '../../support/scenes/late-values.ts';
+import { backend, proxy, publisher, refuse, shop, URI } from '../../support/scenes/late-values.ts';
 
 const COMPUTED = '(known after apply: from backend.resource.uri)';
 
@@ -37,4 +37,23 @@ it('an output shows its text too, unless that has a password', async () => {
   const text = await plan();
   expect(text).toContain(`https://${COMPUTED}/run`);
   expect(text).not.toMatch(/k7q2m9x4w8|expression/);
+});
+
+it("nor has a grant's subject or danger the hash, or an output that a failed apply leaves unknown", async () => {
+  const member = 'serviceAccount:{{ steps.backend.resource.template.serviceAccount | lower }}';
+  const cloud = await shop(backend(), publisher(member));
+  const outputs = `outputs:\n  host: "{{ ${URI} | basename }}"\n  name: "{{ steps.backend.resource.name }}"\n`;
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml') + outputs);
+  const planned = (await cloud.run(['plan', 'playbook.yaml'])).stdout;
+  expect(planned).toContain('gains');
+  expect(planned).not.toContain('expression');
+  refuse(cloud, 'POST', '/services');
+  const { stdout } = await cloud.run([
+    'apply',
+    'playbook.yaml',
+    '--confirm',
+    await cloud.digestOf('apply playbook.yaml'),
+  ]);
+  expect(stdout).toContain(`host  ${COMPUTED}`);
+  expect(stdout).toContain('name  (known after apply: backend.resource.name)');
 });

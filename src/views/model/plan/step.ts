@@ -61,9 +61,8 @@ const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
   unchecked: fieldDetail('drift', 'unchecked, the resource could not be read'),
 };
 
-export function stepEntry(planned: PlanStep, options: Detail, succession?: Succession): StepEntry {
+export function stepEntry(step: PlanStep, options: Detail, succession?: Succession): StepEntry {
   const { places } = options;
-  const step = withReadableUnknowns(planned, options);
   const { text: subject, mentioned } = subjectOf(
     step,
     titlesIn(places, () => subjectOf(step).text),
@@ -98,16 +97,23 @@ export function stepEntry(planned: PlanStep, options: Detail, succession?: Succe
   };
 }
 
-function withReadableUnknowns(step: PlanStep, options: Detail): PlanStep {
+export function withReadableUnknowns(step: PlanStep, options: Detail): PlanStep {
   const reword = step.withUnknowns && rewording(step.withUnknowns, wantsEverything(options));
   if (!reword) return step;
   const { input, desired, diff, leaves, resets } = step;
+  const dangers = step.dangers.map((one) => ('grant' in one ? { ...one, grant: reword(one.grant) } : one));
   // With the same name on both sides, a line would not say why it is there.
   const shown = <T extends FieldDiff>(sides: T) => {
     const readable = reword(sides);
     return jsonEquals(readable.desired, readable.actual) ? sides : readable;
   };
-  return { ...step, ...reword({ input, desired, resets }), diff: mapMembers(diff, shown), leaves: leaves?.map(shown) };
+  return {
+    ...step,
+    ...reword({ input, desired, resets }),
+    diff: mapMembers(diff, shown),
+    leaves: leaves?.map(shown),
+    dangers,
+  };
 }
 
 /** The line that `-v` adds. The address of a prune is its URN already. */

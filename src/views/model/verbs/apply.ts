@@ -15,7 +15,7 @@ import { type DangerLine, dangerGroups } from '../danger-kinds.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { type EntryDetail, fieldDetail } from '../details.ts';
 import { ending, type NextStep } from '../ending.ts';
-import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
+import { countedOutputs, outputChangeSections, outputCounts, outputsSection, withReadableOutputs } from '../outputs.ts';
 import { type PlaceNames, titled, titledDiagnostics, titledProse, titledWords, valuesOf } from '../place-names.ts';
 import { type AdviceOptions, closingAdvice } from '../plan/closing-advice.ts';
 import {
@@ -79,7 +79,8 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
     entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
   });
   const named = knownAs(steps, report, options);
-  const outputs = [outputsSection(report), ...outputChangeSections(report)];
+  const publishing = withReadableOutputs(report, given, true);
+  const outputs = [outputsSection(publishing), ...outputChangeSections(publishing)];
   return view({
     title: [applyTitle(report.command, report, options), ...run].join(', '),
     dangers,

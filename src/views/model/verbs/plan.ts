@@ -24,7 +24,15 @@ import { countedOutputs, outputChangeSections, outputCounts, outputsSection, wit
 import { closingAdvice } from '../plan/closing-advice.ts';
 import { keptLines, keptSections } from '../plan/kept-grants.ts';
 import { preflightSummary } from '../plan/preflight.ts';
-import { countDoubts, doubtAbout, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../plan/step.ts';
+import {
+  countDoubts,
+  doubtAbout,
+  isRoutineNote,
+  NO_MEMBER,
+  staysForOthers,
+  stepEntry,
+  withReadableUnknowns,
+} from '../plan/step.ts';
 import { forbiddenLines, heldLines, holdRemedies, inUseLines, stoppedLines } from '../plan/stopped-steps.ts';
 import { type Succession, successionsIn, withShortFormerLinks } from '../plan/successors.ts';
 import {
@@ -56,9 +64,10 @@ const WORDS = {
 };
 const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
 
-export function planView(plan: Plan, given: PlanOptions): View {
-  const options = { ...given, places: plan.place_names };
-  const successions = wantsEverything(options) || options.brief ? undefined : successionsIn(plan);
+export function planView(planned: Plan, given: PlanOptions): View {
+  const options = { ...given, places: planned.place_names };
+  const plan = { ...planned, steps: planned.steps.map((step) => withReadableUnknowns(step, options)) };
+  const successions = wantsEverything(options) || options.brief ? undefined : successionsIn(planned);
   const dangers = stepDangerLines(
     withoutValuesIn(plan.steps, options, successions),
     ({ change }) => (change === 'unknown' ? 'unless it is so already' : null),
