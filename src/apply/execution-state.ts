@@ -6,13 +6,13 @@ import type { Outcome, PlanStep } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
-import { readSessions, type Sessions } from '../ownership/cloud-readers.ts';
+import { readSessions } from '../ownership/cloud-readers.ts';
 import { stillListed } from '../plan/access/unsent-revocations.ts';
 import type { PlanContext } from '../plan/context.ts';
 import type { RunSettings } from '../plan/engine-ports.ts';
 import { graphOf } from '../plan/graph/edges.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
+import type { LifecycleProvider, ReadSession } from '../providers/lifecycle-provider.ts';
 import { FEWEST_FOR_ABSENCE } from '../providers/read-records.ts';
 import type { WaitingStep, WriteHooks } from '../providers/write-records.ts';
 import { Slots } from './concurrency-slots.ts';
@@ -92,14 +92,20 @@ export interface Execution extends ExecutionRequest {
   readonly namedLate: readonly StepRun[];
   /** The addresses of the failed steps, in order. A list, so that the copies of an `Execution` share it. */
   readonly failed: string[];
-  /** Gives a provider's shared read session. It is replaced every `FRESH_MS`, so none of its cached reads is older. */
-  readonly freshSession: Sessions;
+  /** The steps that have written, in the order in which they ended. */
+  readonly written: StepRun[];
+  /**
+   * Gives a provider's shared read session. None of its cached reads is older than `FRESH_MS`, or than the first
+   * `writes` steps of `written`.
+   */
+  freshSession(provider: LifecycleProvider, writes?: number): ReadSession;
 }
 
 export function startExecution(request: ExecutionRequest): Execution {
   const { ports, settings } = request;
   let sessions = readSessions();
-  let openedAt = Number.NEGATIVE_INFINITY;
+  let opened = { at: Number.NEGATIVE_INFINITY, writes: 0 };
+  const written: StepRun[] = [];
   const abort = withTimeLimit(settings.abort, settings.timeoutMs);
   const stop = firstOf(settings.stop, abort);
   // Every waiting step adds a listener to `stop`, so turn off Node's warning about many listeners.
@@ -134,9 +140,11 @@ export function startExecution(request: ExecutionRequest): Execution {
     manyCreates: manyCreatesOf([...request.steps.values()]),
     namedLate: [...request.steps.values()].filter(({ kind, urn }) => kind === 'ensure' && urn === null),
     failed: [],
-    freshSession: (provider) => {
-      const now = ports.clock.now();
-      if (now - openedAt >= FRESH_MS) [sessions, openedAt] = [readSessions(), now];
+    written,
+    freshSession: (provider, writes = 0) => {
+      const at = ports.clock.now();
+      if (at - opened.at >= FRESH_MS || opened.writes < writes)
+        [sessions, opened] = [readSessions(), { at, writes: written.length }];
       return sessions(provider);
     },
   };
@@ -182,6 +190,7 @@ export function conclude(execution: Execution, run: StepRun, given: StepEnd): vo
   const end = untold.length === 0 ? given : { ...given, diagnostics: [...given.diagnostics, ...untold] };
   run.end = end;
   execution.unready.delete(run);
+  if (end.outcome === 'changed' || end.outcome === 'deleted') execution.written.push(run);
   if (end.outcome === 'failed') execution.failed.push(run.address);
   if (end.outcome === 'deleted' && run.urn !== null) execution.deletedUrns.add(run.urn);
   execution.onEnd?.(run, end);

@@ -17,6 +17,7 @@ import { hasEdge } from '../plan/graph/edges.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/intents/resolve-intent.ts';
 import { emptiedFields } from '../plan/intents/swaps.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
+import type { ReadSession } from '../providers/lifecycle-provider.ts';
 import { dependenciesOf, type Execution, ended, FRESH_MS, isAbsentByList, providerOf } from './execution-state.ts';
 import { guardLatePlaces } from './guard.ts';
 import { observeAgain } from './read-again.ts';
@@ -128,9 +129,7 @@ function stale(run: StepRun, difference: string, found: readonly Diagnostic[]): 
 
 /** The step as a plan would decide it now, with these values. */
 async function decideAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
-  // The shared session may have read the resource before this run's own write changed it.
-  const isUncached = run.issuesKey || hasEdge(run.item, 'sharedResource') || execution.takenAlong.has(run);
-  const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
+  const session = sessionFor(execution, run);
   if (run.deletion === null) return await observeAgain(execution, run, desired, session);
   // The plan took an unknown value under `replace_on` for an edit. It may have turned out to be the old value.
   if (run.item.step.replaceOn !== undefined && !isKnown(run.desired)) {
@@ -138,6 +137,16 @@ async function decideAgain(execution: Execution, run: StepRun, desired: ValueObj
     if (!wantsReplacement({ prepared: execution.prepared }, now)) return now;
   }
   return await assessAgain(execution, run, desired);
+}
+
+/**
+ * Steps share their reads, but none may be older than a write that the step has waited for: a folder's delete must not
+ * see the projects that this run has deleted. A plain create looks only for its own resource.
+ */
+function sessionFor(execution: Execution, run: StepRun): ReadSession {
+  if (run.issuesKey || hasEdge(run.item, 'sharedResource')) return providerOf(run).openSession();
+  const writes = isPlainCreate(run) ? 0 : (run.writesBefore ?? execution.written.length);
+  return execution.freshSession(providerOf(run), writes);
 }
 
 /** Assesses the create of a replacement again. The step that deletes the old resource reads that one. */

@@ -148,6 +148,8 @@ function everyField(unsent: Unsent, isExplained: (unsent: Unsent, field: string)
 /** No read has a modifier, such as the sources of a password. So its value must equal the one that the plan compared. */
 function wasUnknown({ run, desired, resolved, before, now }: Unsent, field: string): boolean {
   if (isKnown(desired[field] ?? null)) return false;
+  // The plan had no request for it, as for a password under `create_only`.
+  if (run.requests.length === 0) return true;
   // The secrets themselves were compared, with their live values or with those of an older fact.
   if (field === SOURCES && (isRestated(run.owned) || !hasWriteOnlyValues(run, now))) return true;
   return !isModifier(field) || jsonEquals(display(resolved[field] ?? null), before?.actual[field] ?? null);

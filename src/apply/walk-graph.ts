@@ -128,6 +128,7 @@ class Walker {
     // A step that stores a new key's secret has already ended, together with the key's step. Only free its dependants.
     this.#release(ready.filter(({ end }) => end !== null));
     for (const run of ready.filter(({ end }) => end === null)) {
+      run.writesBefore = this.#execution.written.length;
       learnSharedClaim(this.#execution, run);
       const end = this.#endWithoutWork(run);
       if (end !== null) {

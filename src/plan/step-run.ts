@@ -299,6 +299,8 @@ export class StepRun {
   intent: LoggedIntent | null = null;
   /** The values and the read that the plan decided on, before the apply filled in results and read again. */
   asPlanned: Pick<StepRun, 'desired' | 'live'> | null = null;
+  /** How many steps of the run had written when this one became ready. Null if it is not run by the graph. */
+  writesBefore: number | null = null;
   /** For a replacement whose old resource is gone: the step as it was before that delete. */
   beforeDelete: StepRun | null = null;
   /**

@@ -32,7 +32,14 @@ function deleteOf(address: string, { end, traits = {}, dependsOn = [], occupants
 function executionOf(verb: string, ...runs: readonly StepRun[]): Execution {
   const steps = new Map(runs.map((run) => [run.address, run]));
   const ports = { emit: () => undefined };
-  return { prepared: { verb }, steps, postponed: new Map(), takenAlong: new Set(), ports } as unknown as Execution;
+  return {
+    prepared: { verb },
+    steps,
+    postponed: new Map(),
+    takenAlong: new Set(),
+    written: [],
+    ports,
+  } as unknown as Execution;
 }
 
 describe('a refused delete', () => {

@@ -148,8 +148,18 @@ export class Cloud extends AnyCloud {
     });
     const text = await response.text();
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`);
+    await this.finishOperation(text, 'someone-else');
     this.resetRequests();
     return text === '' ? null : JSON.parse(text);
+  }
+
+  /** Cloud SQL and GKE take one operation at a time, so a person's tool polls the one in this response. */
+  async finishOperation(response: string, token: string): Promise<void> {
+    const link = /"selfLink": ?"https:\/\/((?:sqladmin|container)\.googleapis\.com)([^"]+\/operations\/[^"]+)"/;
+    const [, host, path] = link.exec(response) ?? [];
+    if (host === undefined) return;
+    const headers = { authorization: `Bearer ${token}`, 'x-forwarded-host': host };
+    await (await fetch(`${this.emulator.url}${path}`, { headers })).text();
   }
 
   get state(): WorldState {

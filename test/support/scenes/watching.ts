@@ -48,7 +48,9 @@ export async function byHand(cloud: Cloud, person: string, call: string, body: o
     'x-forwarded-host': `${service}.googleapis.com`,
   };
   const answer = await fetch(`${cloud.emulator.url}/${path}`, { method, headers, body: JSON.stringify(body) });
-  expect(answer.status, await answer.text()).toBe(200);
+  const text = await answer.text();
+  expect(answer.status, text).toBe(200);
+  await cloud.finishOperation(text, person);
 }
 
 /** Replaces the project's whole policy. */

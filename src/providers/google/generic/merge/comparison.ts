@@ -457,14 +457,14 @@ function keysBesideFields(
 ) {
   const { desired, fields } = resource;
   const { applied, isWritten, live } = input;
-  // A new `revision` causes no update if there would be no request to send.
+  // A new `revision` or source causes no update if there would be no request to send.
   const isIdle = () => hasIdleRevision(resource) && !isChanged(merged) && repairFields(resource, live).length === 0;
   const comparesRevision = REVISION in desired && applied !== undefined && !isWritten && !isIdle();
   return {
     ...omit(displayObject(desired), Object.keys(fields)),
     ...omit(applied ?? {}, Object.keys(desired)),
     ...(comparesRevision && { [REVISION]: applied[REVISION] ?? null }),
-    ...(mergeHistory.sources !== undefined && !isWritten && { [SOURCES]: sourcesOfLive(mergeHistory) }),
+    ...(mergeHistory.sources !== undefined && !isWritten && !isIdle() && { [SOURCES]: sourcesOfLive(mergeHistory) }),
   };
 }
 

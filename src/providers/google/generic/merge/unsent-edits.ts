@@ -22,7 +22,7 @@ const OPTION: Unsent = {
   remedy: "To change the live resource now, use Google's own tools.",
 };
 const IDLE_REVISION: Unsent = {
-  reason: 'A new revision sends the write-only fields again, and the step declares none.',
+  reason: 'A new revision sends the write-only fields again, and the step declares none outside create_only.',
   remedy: 'The step does not need a revision.',
 };
 const ANY_VALUE: Unsent = {
@@ -76,11 +76,15 @@ export function withOptionsSentAround(resource: Resource, seen: PresentObservati
   return { ...seen, whyUnsent: (edit) => (isSent(edit) ? null : (seen.whyUnsent?.(edit) ?? null)) };
 }
 
-/** Whether a new `revision` finds nothing to send again. A kind without any update is blocked instead. */
+/**
+ * Whether a new `revision`, or a secret's new source, finds nothing to send again. A kind without any update is blocked
+ * instead.
+ */
 export function hasIdleRevision(resource: Resource): boolean {
-  const { fields, schema, collection } = resource;
-  if (deployableSources(resource).length > 0) return false;
-  return (collection.update ?? collection.customUpdate) !== undefined && writeOnlyFields(fields, schema).length === 0;
+  const { fields, schema, collection, createOnly } = resource;
+  if (deployableSources(resource).length > 0 || (collection.update ?? collection.customUpdate) === undefined)
+    return false;
+  return writeOnlyFields(fields, schema).every(({ path }) => createOnly.some((outer) => isAtOrBelow(path, outer)));
 }
 
 /**

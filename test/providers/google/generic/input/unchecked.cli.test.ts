@@ -239,7 +239,7 @@ test("Google's spelling of a newer string is still learned", async () => {
   cloud.emulator.addFault({
     method: 'GET',
     path: '/topics/audit',
-    nth: 2,
+    nth: 3,
     action: { kind: 'respond', status: 200, body },
   });
   expect(codesIn((await cloud.apply(digest)).report)).toContain('SPELLING_LEARNED');

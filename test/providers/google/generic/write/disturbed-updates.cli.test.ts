@@ -27,7 +27,7 @@ it.each([
   const edited = { ...first, schemaSettings: { schema: `${PROJECT}/schemas/orders` } };
   await applySteps(cloud, topic(first));
   const digest = await planned(cloud, edited);
-  answer(cloud, 2, { ...edited, [field]: theirs });
+  answer(cloud, 3, { ...edited, [field]: theirs });
   expect((await cloud.apply(digest)).stdout).toContain(`${field} changed during the update`);
   expect(cloud.emulator.requests.filter(({ method }) => method === 'PATCH')).toHaveLength(1);
   expect((await cloud.plan()).plan.steps[0]?.diff).toHaveProperty(field);
@@ -44,7 +44,7 @@ describe('a spelling after a lost answer', () => {
     await applySteps(cloud, topic(schema('old')));
     const digest = await planned(cloud, schema('new'));
     cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'resetAfter' } });
-    answer(cloud, 2, schema(answered));
+    answer(cloud, 3, schema(answered));
     await cloud.apply(digest);
     cloud.emulator.clearFaults();
     answer(cloud, 1, schema(answered));
@@ -60,7 +60,7 @@ describe('a spelling after a lost answer', () => {
     await applySteps(cloud, topic(schema('old')));
     const digest = await planned(cloud, schema('new'));
     cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'resetAfter' } });
-    answer(cloud, 2, schema(answered));
+    answer(cloud, 3, schema(answered));
     await cloud.apply(digest);
     expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', String(digest)]), exit);
     expect((await cloud.plan()).plan.steps[0]?.change).toBe(exit === 0 ? 'none' : 'update');

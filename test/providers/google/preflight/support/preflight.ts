@@ -22,6 +22,8 @@ export const topic = (step: string, input = {}, tool = {}) =>
 export function openAs(me: Partial<Principal> = {}, seed: GoogleEmulatorOptions['seed'] = {}): Promise<Cloud> {
   const services = SERVICES.map((name) => `${name}.googleapis.com`);
   return openCloudInside({
+    // A validation's operation is never polled.
+    operationPolls: 0,
     knobs: { strictResources: true },
     tokens: {
       [TOKEN]: { name: ME, permissions: '*', ...me },

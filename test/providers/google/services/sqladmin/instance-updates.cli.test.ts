@@ -78,6 +78,9 @@ describe('a Cloud SQL instance', () => {
     expect(JSON.stringify(await planned(...version(2), instance()))).toEqual(doubted);
     await applySteps(cloud, [...version(2), instance({ create_only: ['rootPassword'] })]);
     expect(cloud.writes.filter((write) => write.startsWith('PATCH'))).toEqual([]);
+    expect((await planned(...version(2), instance({ create_only: ['rootPassword'], revision: 2 }))).change).toBe(
+      'none',
+    );
   });
 });
 
