@@ -122,7 +122,9 @@ export class LiveSteps {
   readonly locate = once(async (item: PreparedStep): Promise<Located> => {
     const { ownership, prepared } = this.#request;
     const { catalogue, declaration } = item;
-    const logged = { urn: this.resources.urnOf(item), owned: this.resources.ownedOf(item), why: null };
+    const inLog = this.resources.ownedOf(item);
+    // A resource that is found by its former title may have values that the log can't fill in.
+    const logged = { urn: this.resources.urnOf(item) ?? inLog?.urn ?? null, owned: inLog, why: null };
     // The log may have a folder under another URN, which only its parent's id leads to.
     const mayBeElsewhere =
       declaration.lookups !== undefined || (isRenamable(declaration) && !isKnown(declaration.desired));
