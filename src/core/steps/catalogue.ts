@@ -110,13 +110,16 @@ export interface Spelled {
   readonly declared: Json;
 }
 
-export type Overlap = 'same' | 'some' | 'none';
+/** How far a write reaches into a read's result. `holder`: the read is of an element in a list of the written resource. */
+export type Overlap = 'same' | 'holder' | 'some' | 'none';
 
 /** A step that changes an existing resource, with that resource's cloud id. */
 export interface PlannedUpdate {
   readonly declaration: Declaration;
   readonly desired: ValueObject;
   readonly id: string | null;
+  /** The resource as it was read. It has the name that the cloud has picked. */
+  readonly live?: Json | undefined;
   readonly isMove: boolean;
   /**
    * The read names this step in `depends_on`. That may state a side effect which no provider knows, as a cluster's

@@ -102,7 +102,7 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   const outside = run.desired === item.declaration.desired ? [] : checkGuardOffline(item, run.desired);
   if (outside.length > 0) return { kind: 'refused', why: outside };
   if (namesNobody(item.declaration)) return { kind: 'names_nobody' };
-  if (run.kind === 'read') return await sendRead(run, session);
+  if (run.kind === 'read') return await sendRead(run, session, context.hasOlderResults);
   return await observeTarget(context, run, opened.provider, named);
 }
 

@@ -23,9 +23,10 @@ export type ReadStepReading =
 /**
  * Sends a read step now, so that other steps can use its result. The read is `deferred` instead if the step is held, if
  * its input is still unknown, if a dependency could not be read, or if a dependency's write can change the result.
- * There is `nothing_to_read` if a dependency's resource is absent and this plan does not create it.
+ * There is `nothing_to_read` if a dependency's resource is absent and this plan does not create it. For
+ * `hasOlderResults`, see `Planning`.
  */
-export async function sendRead(run: StepRun, session: ReadSession): Promise<ReadStepReading> {
+export async function sendRead(run: StepRun, session: ReadSession, hasOlderResults = false): Promise<ReadStepReading> {
   const absent = run.dependencies.filter(staysAbsent);
   if (absent.some(({ address }) => !run.item.soft?.includes(address))) return { kind: 'nothing_to_read' };
   const isUndecided = run.dependencies.some(({ change }) => change === 'unknown');
@@ -33,8 +34,8 @@ export async function sendRead(run: StepRun, session: ReadSession): Promise<Read
   const writes = run.dependencies.filter(hasPendingWrite);
   const [awaited, ...others] = writes.filter((write) => overlapOf(run, write) !== 'none');
   if (awaited !== undefined) {
-    const isOnlyUpdated = others.length === 0 && overlapOf(run, awaited) === 'same';
-    return { kind: 'deferred', ...(isOnlyUpdated && { stable: stableIn(awaited.result) }) };
+    const source = others.length === 0 ? stepOfResource(run, awaited, hasOlderResults) : undefined;
+    return { kind: 'deferred', ...(source && { stable: stableIn(source.result) }) };
   }
   const answer = await session.read(run.item.declaration, run.desired);
   if (answer.kind === 'done') return { kind: 'answered', resource: answer.resource };
@@ -59,15 +60,31 @@ export function dropUnrelatedSources(run: StepRun): void {
 
 const isUpdate = ({ change }: StepRun) => change === 'update' || change === 'move';
 
+/** The step whose known results are the read's too, although the read waits for the write `awaited`. */
+function stepOfResource(run: StepRun, awaited: StepRun, hasOlderResults: boolean): StepRun | undefined {
+  if (!isUpdate(awaited)) return undefined;
+  const overlap = overlapWith(run, awaited, hasOlderResults ? undefined : awaited.live?.resource);
+  if (overlap === 'same') return awaited;
+  if (overlap !== 'holder' || hasOlderResults) return undefined;
+  return run.dependencies.find(
+    (one) => one.kind === 'ensure' && one.change === 'none' && overlapWith(run, one) === 'same',
+  );
+}
+
 /** How far a dependency's write can change the read step's result. Only an update may leave it alone. */
-function overlapOf({ item, desired }: StepRun, write: StepRun): Overlap {
+function overlapOf(run: StepRun, write: StepRun): Overlap {
+  return isUpdate(write) ? overlapWith(run, write) : 'some';
+}
+
+function overlapWith({ item, desired }: StepRun, write: StepRun, live?: Json): Overlap {
   const { step, catalogue, declaration } = item;
-  if (!isUpdate(write) || step.hasOlderReferences || write.item.step.provider !== step.provider) return 'some';
+  if (step.hasOlderReferences || write.item.step.provider !== step.provider) return 'some';
   const references = referencesIn(step.inputWithReferences?.() ?? step.input);
   const update: PlannedUpdate = {
     declaration: write.item.declaration,
     desired: write.desired,
     id: write.liveId,
+    live,
     isMove: write.change === 'move' || 'parent' in write.diff,
     isStated: step.dependsOn.includes(write.address) && references.every(({ address }) => address !== write.address),
   };

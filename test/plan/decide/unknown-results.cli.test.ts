@@ -37,6 +37,42 @@ describe('on Google', () => {
     },
   );
 
+  test('a read knows the name that Google has picked for an updated resource', async () => {
+    const steps = (description: string) => [
+      google('mail', 'monitoring.notificationChannels.ensure', {
+        parent: PROJECT,
+        displayName: 'On call',
+        type: 'email',
+        labels: { email_address: 'on-call@acme.example' },
+        description,
+      }),
+      google('found', 'monitoring.notificationChannels.describe', { name: '{{ steps.mail.resource.name }}' }),
+      dataset('{{ steps.found.resource.name }}'),
+    ];
+    const cloud = await openProjectWith(steps('first'));
+    const { plan } = await applySteps(cloud, steps('second'));
+    expect(changesOf(plan)).toEqual({ mail: 'update', found: 'read', dataset: 'none' });
+  });
+
+  test("a read of a NAT knows what the NAT's step knows, although its router is updated", async () => {
+    const [network, router] = [`${PROJECT}/global/networks/main`, `${PROJECT}/regions/europe-west1/routers/main`];
+    const name = `${router}/nats/out`;
+    const steps = (description: string) => [
+      google('network', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: false }),
+      google('router', 'compute.routers.ensure', { name: router, network, description }),
+      google('nat', 'compute.routers.nats.ensure', {
+        name,
+        natIpAllocateOption: 'AUTO_ONLY',
+        sourceSubnetworkIpRangesToNat: 'ALL_SUBNETWORKS_ALL_IP_RANGES',
+      }),
+      google('found', 'compute.routers.nats.describe', { name }),
+      dataset('{{ steps.found.resource.name }}'),
+    ];
+    const cloud = await openProjectWith(steps('first'));
+    const { plan } = await applySteps(cloud, steps('second'));
+    expect(changesOf(plan)).toEqual({ network: 'none', router: 'update', nat: 'none', found: 'read', dataset: 'none' });
+  });
+
   test("a new column keeps the table's id known, but not the time of its last change", async () => {
     const steps = (path: string, columns?: string[]) => [
       dataset('first'),

@@ -3,7 +3,7 @@
 import type { ActionSpec } from '../../../core/steps/action-spec.ts';
 import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
 import { placeholdersOf, unknownTest } from '../../../core/values/placeholders.ts';
-import { display, knownAfterApply, referencesIn, type ValueObject } from '../../../core/values/value.ts';
+import { display, knownAfterApply, objectOf, referencesIn, type ValueObject } from '../../../core/values/value.ts';
 import { actionNamed, RESOURCES, RULE_BOOK } from '../actions.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { mainName } from '../tables/name-forms.ts';
@@ -17,13 +17,18 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
     resource: actionNamed(action.name)?.resource ?? null,
     desired,
   });
+  const isGeneric = read.declaration.action.generic !== undefined;
   const types = [read, update].map(({ declaration }) => declaration.action.resourceType);
   // A resource and those inside it are updated separately, unless one is an element of the other's list.
-  const isApart = read.declaration.action.generic !== undefined && types[0] !== types[1] && !types.some(isPart);
+  const isApart = isGeneric && types[0] !== types[1] && !types.some(isPart);
   const [reader, writer] = [subjectOf(read), subjectOf(update)];
   if (describesFolder(reader) && writer.resource?.nesting !== undefined && read.desired['name'] === update.id)
     return 'same';
+  const { name } = read.desired;
+  if (isGeneric && types[0] === types[1] && name !== undefined && name === objectOf(update.live)['name']) return 'same';
   const overlap = isApart && !shows(reader, writer) ? 'none' : overlapOf(reader, writer);
+  const holder = RULE_BOOK.ofKind(read.declaration.action.resourceType).naming.part?.of;
+  if (overlap === 'some' && holder === types[1] && !update.isStated) return 'holder';
   // A move changes the list of the former parent, and all that the contents inherit.
   const reachesFurther = update.isMove || (update.isStated && update.declaration.action.generic !== undefined);
   return overlap === 'none' && reachesFurther ? 'some' : overlap;
