@@ -1,6 +1,14 @@
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { type Step, untakenModifierHint } from '../../../core/steps/step.ts';
-import { isUnknown, mapMembers, type Value, type ValueObject } from '../../../core/values/value.ts';
+import { atOtherPath } from '../../../core/values/declared-results.ts';
+import {
+  isUnknown,
+  mapMembers,
+  referencesIn,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput } from '../../kit/inputs.ts';
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
 
@@ -51,12 +59,18 @@ export function withLiveName(desired: ValueObject, address: string, name: string
   return mapMembers(desired, (value) => (namedStep(value) === address ? name : value));
 }
 
-/** Turns `key: "{{ steps.x.resource.name }}"` into the name that step `x` declares, if it ensures a `type`. */
-export function linkName(key: string, type: string) {
+/**
+ * Turns `key: "{{ steps.x.resource.name }}"` into the name that step `x` declares, if it ensures a `type`. If that
+ * name waits for a result too, the value becomes the step's result at `linkPath`, for a type whose `name` is only an id.
+ */
+export function linkName(key: string, type: string, linkPath?: string) {
   return (desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined): ValueObject => {
     const address = namedStep(desired[key]);
     const step = address === undefined ? undefined : stepAt(address);
     const name = step?.resource?.type === type ? step.desired['name'] : undefined;
-    return typeof name === 'string' ? { ...desired, [key]: name } : desired;
+    if (typeof name === 'string') return { ...desired, [key]: name };
+    const [ref] = referencesIn(desired[key] ?? null);
+    if (name === undefined || linkPath === undefined || ref === undefined) return desired;
+    return { ...desired, [key]: unknownOf([atOtherPath(ref, linkPath)]) };
   };
 }

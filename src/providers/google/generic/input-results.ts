@@ -48,9 +48,13 @@ export function hasFullName(collection: Collection): boolean {
   return collection.create !== undefined && !answersId(collection);
 }
 
-/** The older APIs, whose resources say their `kind`, have short names. */
+/** The older APIs, whose resources say their `kind`, have short names. So has an element of a list, such as a NAT. */
 function answersId(collection: Collection): boolean {
-  return hasIdAsName(collection) || Field.of(collection).keys.includes('kind');
+  return (
+    hasIdAsName(collection) ||
+    collection.rules.naming.part?.key === 'name' ||
+    Field.of(collection).keys.includes('kind')
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { stepAt } from '../../../support/cloud/google.ts';
+import type { PlannedStep } from '../../../support/cloud/contract.ts';
+import { ORG, stepAt } from '../../../support/cloud/google.ts';
 import { planSteps } from '../../../support/cloud/outcomes.ts';
 import { google, type Step, yamlText } from '../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/cloud/resources.ts';
@@ -37,6 +38,40 @@ describe('a reference orders steps as its value would', () => {
     ['a grant after its resource', 'grant', 'web', [project, web(), onWeb(PROJECT_ID)]],
     ['the same behind a filter', 'grant', 'web', [project, web(), onWeb(PROJECT_ID.replace(' }}', ' | lower }}'))]],
     ['a topic after its API', 'topic', 'api', [project, api, topic(PROJECT_ID)]],
+    [
+      "the same with a billing link's project",
+      'topic',
+      'api',
+      [
+        google('billing', 'cloudbilling.projects.link', { billing_account: '0A1B2C-3D4E5F-6A7B8C' }),
+        api,
+        topic('{{ steps.billing.resource.projectId }}'),
+      ],
+    ],
+    [
+      "a subscription after a topic that has a NAT's name",
+      'reader',
+      'topic',
+      [
+        google('nat', 'compute.routers.nats.describe', { router: 'main', name: 'egress' }),
+        google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/{{ steps.nat.resource.name }}` }),
+        google('reader', 'pubsub.subscriptions.ensure', { name: 'reader', topic: 'egress' }),
+      ],
+    ],
+    [
+      "a peering after its API, if its network's name is a result too",
+      'peering',
+      'api',
+      [
+        project,
+        google('api', 'serviceusage.services.enable', { service: 'servicenetworking.googleapis.com' }),
+        google('network', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/${PROJECT_ID}` }),
+        google('peering', 'servicenetworking.services.connections.ensure', {
+          network: '{{ steps.network.resource.name }}',
+          reservedPeeringRanges: ['peers'],
+        }),
+      ],
+    ],
     [
       'a read after its API',
       'read',
@@ -264,4 +299,39 @@ describe('a name that starts with a result', () => {
     ]);
     expect((await planned([project, named(name, { project: ID })])).change).toBe('create');
   });
+});
+
+it("creates a peering that refers to its network's name, if that name is a result too", async () => {
+  const cloud = await openProject();
+  const network = '{{ steps.network.resource.name }}';
+  const range = { name: 'peers', network, addressType: 'INTERNAL', purpose: 'VPC_PEERING', prefixLength: 20 };
+  cloud.declare(
+    [
+      google('bucket', 'storage.buckets.ensure', { name: 'acme-files', location: 'EU' }),
+      google('network', 'compute.networks.ensure', {
+        name: '{{ steps.bucket.resource.name }}',
+        autoCreateSubnetworks: false,
+      }),
+      google('range', 'compute.addresses.ensure', range),
+      google('peering', 'servicenetworking.services.connections.ensure', { network, reservedPeeringRanges: ['peers'] }),
+    ],
+    DEFAULTS,
+  );
+  expect(stepAt(await cloud.applied(), 'peering').outcome).toBe('changed');
+  expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
+});
+
+it('destroy lets a resource go with its project, if it waits for that and takes the id from a third step', async () => {
+  const cloud = await openProject();
+  const name = 'projects/{{ steps.account.resource.projectId }}/topics/events';
+  cloud.declare(
+    [
+      google('project', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-new', parent: ORG }),
+      google('account', 'iam.serviceAccounts.ensure', { project: 'acme-new', name: 'worker' }),
+      google('topic', 'pubsub.topics.ensure', { name }, {}, { depends_on: ['project'] }),
+    ],
+    { protect: false },
+  );
+  await cloud.applied();
+  expect(stepAt<PlannedStep>(await cloud.json('destroy playbook.yaml'), 'topic').change).toBe('none');
 });

@@ -7,6 +7,7 @@ import type { Target } from '../../../read-records.ts';
 import { type Foreign, IN_PROJECT, type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';
 import { BILLING_ACCOUNT, projectIdField, projectIdIn, refuseWildcards } from '../../definition/inputs.ts';
 import { given, type Listed, mapSome, type Survey } from '../../definition/listing.ts';
+import { likelyProjectResult } from '../../definition/project-results.ts';
 import { nameSegments, segment } from '../../names.ts';
 import { type Answer, BILLING_INFO, type ListAnswer, type Reads, valueOr } from '../../read-kit/cached-reads.ts';
 import {
@@ -45,6 +46,7 @@ export const kind: ResourceDefinition = {
       name: 'cloudbilling.projects.link',
       kind: 'ensure',
       converge: 'ensure_billing_link',
+      likelyResult: likelyProjectResult,
       input: [projectIdField, textField('billing_account', { ...BILLING_ACCOUNT, required: true })],
     },
     {

@@ -4,10 +4,9 @@ import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
 import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
-import { type LikelyResult, likeInput, sameAsInput } from '../../../../core/steps/result-shape.ts';
+import { sameAsInput } from '../../../../core/steps/result-shape.ts';
 import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write-assessment.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
-import { withLikely } from '../../../../core/values/declared-results.ts';
 import {
   displayObject,
   isMap,
@@ -15,7 +14,6 @@ import {
   type JsonObject,
   objectOf,
   omit,
-  sha256Hex,
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
@@ -56,8 +54,9 @@ import {
   type Omission,
   type Survey,
 } from '../../definition/listing.ts';
+import { likelyProjectResult } from '../../definition/project-results.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
-import { bareProject, PROJECT_URN, projectUrn, segment } from '../../names.ts';
+import { PROJECT_URN, projectUrn, segment } from '../../names.ts';
 import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../../read-kit/cached-reads.ts';
 import {
   ABSENT,
@@ -87,23 +86,6 @@ const FIELDS: Readonly<Record<string, FieldRule>> = {
   labels: 'merged',
 };
 
-/**
- * Only Google knows a project's number. For the order of steps, any digits will do that tell it from other projects:
- * two names that are made of them are equal if the real ones are.
- */
-function likelyResult(path: string): LikelyResult | undefined {
-  const ofInput = likeInput('project_id', 'projectId', 'project');
-  const read: LikelyResult['read'] = (input, commonKeys) => {
-    const written = withLikely(ofInput.read(input, commonKeys) ?? commonKeys()?.project ?? null);
-    if (typeof written !== 'string') return undefined;
-    const id = bareProject(written);
-    const isNumber = /^\d+$/.test(id);
-    if (path === 'resource.projectId') return isNumber ? undefined : id;
-    return isNumber ? id : String(Number.parseInt(sha256Hex(id).slice(0, 10), 16));
-  };
-  return path === 'resource.projectId' || path === 'resource.projectNumber' ? { ...ofInput, read } : undefined;
-}
-
 const RESERVED_WORDS = ['google', 'ssl', 'null', 'undefined'];
 /** A function, so that its Unicode classes are not compiled at every start. */
 const labelCharacter = () => /[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]/u;
@@ -131,7 +113,7 @@ export const kind: ResourceDefinition = {
         sameAsInput('resource.displayName', ['display_name', 'displayName']),
       ],
       derivedResults,
-      likelyResult,
+      likelyResult: likelyProjectResult,
       input: [
         identityField('project_id', { aliases: ['projectId'], format: newIdFormat }),
         // An empty string is refused: a variable without a value must not make a project outside its folder.
@@ -156,7 +138,7 @@ export const kind: ResourceDefinition = {
       hasFullName: () => true,
       kind: 'read',
       derivedResults,
-      likelyResult,
+      likelyResult: likelyProjectResult,
       input: [projectIdField],
       request: (desired) => ({ service: 'crm', method: 'GET', path: `projects/${segment(projectIdIn(desired))}` }),
       read: (desired, reads) => reads.project(projectIdIn(desired)),

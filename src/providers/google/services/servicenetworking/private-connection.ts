@@ -88,7 +88,7 @@ export const kind: ResourceDefinition = {
     }),
   ),
   lateFormats: { network: networkFormat },
-  linkSteps: linkName('network', 'compute.networks'),
+  linkSteps: linkName('network', 'compute.networks', 'resource.selfLink'),
   order: {
     stage: 'resource',
     api: API,
