@@ -1,30 +1,15 @@
 // Applies each playbook of docs/by-example.md, and then adds the rows of the page's table to it.
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { complaintsOf, emulatedFolder } from '../../support/cloud/emulated-life.ts';
 import { yamlText } from '../../support/cloud/playbooks.ts';
+import { FILES, OWN_FILES, PAGE, ROWS } from '../../support/scenes/by-example.ts';
 import { SLOW } from '../../support/scenes/realistic.ts';
-
-const PAGE = readFileSync(new URL('../../../docs/by-example.md', import.meta.url), 'utf8');
-const FILES = new Map(
-  [...PAGE.matchAll(/^```yaml\n# (\S+)\n(.*?)^```/gms)].map(([, name = '', text = '']) => [name, text]),
-);
-const ROWS = [...PAGE.matchAll(/^\| `(\w+)` \| `(\S+)` \| `(.*)` \|$/gm)].map(([, step, kind, input]) => ({
-  step,
-  action: `${kind}.ensure`,
-  input: parse(`{ ${input} }`),
-}));
 
 /** Expects no warning, and a second plan without changes. */
 async function outputsAfterApplying(playbook = '') {
   const folder = emulatedFolder();
-  for (const [name, text] of FILES) folder.write(text, name);
-  folder.write('exports.handler = () => {};', 'report.js');
-  folder.write(
-    'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4 deploy@laptop\n',
-    'deploy.pub',
-  );
+  for (const [name, text] of [...FILES, ...Object.entries(OWN_FILES)]) folder.write(text, name);
   folder.write(playbook);
   expect(complaintsOf(await folder.apply())).toEqual([]);
   return JSON.parse((await folder.run('output', '--format', 'json')).stdout).outputs;
