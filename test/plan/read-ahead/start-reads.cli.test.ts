@@ -34,18 +34,19 @@ const sent = (cloud: Cloud) => cloud.requests.map((request) => request.replace(/
 
 test('the age of a read counts from when it was sent', async () => {
   const cloud = await openChain(topic('first', null), topic('second', 'first'));
-  const readsBeforeWrite = async (colour: string, delayMs: number) => {
-    cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour } })] });
+  const readsBeforeWrite = async (delayMs: number) => {
+    // Only a create trusts the plan's read, and only the read of an owned resource is sent ahead.
+    await cloud.outOfBand('DELETE', `/v1/${TOPICS}/second`, undefined, 'pubsub');
     const { plan } = await cloud.plan();
     cloud.resetRequests();
     delay(cloud, 'first', delayMs);
     expectExit(await cloud.apply(plan.digest), 0);
     return sent(cloud)
-      .slice(0, sent(cloud).indexOf('PATCH second'))
+      .slice(0, sent(cloud).indexOf('PUT second'))
       .filter((request) => request === 'GET second').length;
   };
-  const whenFresh = await readsBeforeWrite('red', 1000);
-  expect(await readsBeforeWrite('blue', 6000)).toBe(whenFresh + 1);
+  const whenFresh = await readsBeforeWrite(1000);
+  expect(await readsBeforeWrite(6000)).toBe(whenFresh + 1);
 });
 
 test.each([

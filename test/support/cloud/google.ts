@@ -153,12 +153,13 @@ export class Cloud extends AnyCloud {
     return text === '' ? null : JSON.parse(text);
   }
 
-  /** Cloud SQL and GKE take one operation at a time, so a person's tool polls the one in this response. */
+  /** Cloud SQL, GKE and Service Usage take one operation at a time, so a person's tool polls the one in this response. */
   async finishOperation(response: string, token: string): Promise<void> {
-    const link = /"selfLink": ?"https:\/\/((?:sqladmin|container)\.googleapis\.com)([^"]+\/operations\/[^"]+)"/;
-    const [, host, path] = link.exec(response) ?? [];
-    if (host === undefined) return;
-    const headers = { authorization: `Bearer ${token}`, 'x-forwarded-host': host };
+    const linked = /"selfLink": ?"https:\/\/(sqladmin|container)\.googleapis\.com([^"]+\/operations\/[^"]+)"/;
+    const [, ofApi] = /"name": ?"(operations\/ac(?:f|at)\.[^"]+)"/.exec(response) ?? [];
+    const [, service = 'serviceusage', path = ofApi && `/v1/${ofApi}`] = linked.exec(response) ?? [];
+    if (path === undefined) return;
+    const headers = { authorization: `Bearer ${token}`, 'x-forwarded-host': `${service}.googleapis.com` };
     await (await fetch(`${this.emulator.url}${path}`, { headers })).text();
   }
 

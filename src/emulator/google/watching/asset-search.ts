@@ -18,7 +18,7 @@ const CRM = 'cloudresourcemanager.googleapis.com';
 
 /** By `service.collection`. */
 const NOT_IN_INVENTORY =
-  /^(sqladmin\.(?!instances|backups$)|cloudscheduler\.|billingbudgets\.|storage\.(?!b$)|dns\.changes|compute\.members)/;
+  /^(sqladmin\.(?!instances|backups$)|alloydb\.users|cloudscheduler\.|billingbudgets\.|storage\.(?!b$)|dns\.changes|compute\.members)/;
 const BY_NUMBER = /^(secretmanager|logging|monitoring|orgpolicy|cloudtasks|firestore|vpcaccess|cloudbuild)$/;
 const HOSTS: Readonly<Record<string, string>> = { sqladmin: 'cloudsql', bigtableadmin: 'bigtable' };
 const TYPE_PREFIXES: Readonly<Record<string, string>> = {

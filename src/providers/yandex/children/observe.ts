@@ -200,7 +200,7 @@ function appliedValues(definition: ChildKind, target: ChildTarget, { parent, ite
   if (definition.child.keyOf === undefined) {
     if (markerOf(item) === null) return objectOf(recorded ?? displayObject(desired));
     const candidates = [displayObject(desired), objectOf(interrupted?.fact?.desired), objectOf(recorded)];
-    // A version never changes. The digest of one that a release up to 0.16.0 added covers its secret results' values.
+    // A version never changes. An older one's marker may cover the values of secret results, which no step keeps now.
     const isLogged = SOURCES in objectOf(recorded) && target.resourceId === childId(parent, item.key);
     const marked = candidates.find((values) => shortDigest(values) === markerOf(item)?.spec);
     return marked ?? (isLogged ? objectOf(recorded) : {});

@@ -65,13 +65,16 @@ test('recover closes that create once it is five minutes old', async () => {
   expect(await resolved()).toEqual([]);
 });
 
-test('a record set that lands just before its repeat counts as created', async () => {
+test.each([
+  ['the read before', 1, 'noop'],
+  ['the command of', 2, 'refused'],
+])('a record set that lands just before %s its repeat counts as created', async (_, nth, outcome) => {
   const { cloud, land } = await withLostCreate();
   let reads = 0;
   const counting = before(cloud, 'list-records', 1, () => (reads += 1));
   const { digest } = (await counting.plan()).plan;
-  expect(outcomes(await before(cloud, 'list-records', reads + 1, land).apply(digest))).toMatchObject({
-    web: 'refused',
+  expect(outcomes(await before(cloud, 'list-records', reads + nth, land).apply(digest))).toMatchObject({
+    web: outcome,
   });
   await cloud.applied();
   await expectDestroyed(cloud);

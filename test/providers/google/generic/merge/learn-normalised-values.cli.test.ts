@@ -6,11 +6,12 @@ import { rewinding } from '../../../../support/cloud/shared-set-up.ts';
 import { Stacks } from '../../../../support/cloud/stacks.ts';
 import { declareWithTwoPolls, runPlan, TOPIC, topic } from '../../support/topic.ts';
 
-/** Applies the playbook. Every read after the one of the apply's own plan gets this answer. */
+/** Applies the playbook. Every read after the write gets this answer. */
 async function applyAnswered(cloud: Cloud, fields: object, ...flags: string[]) {
-  const { digest } = (await cloud.plan(...flags)).plan;
+  const { digest, summary } = (await cloud.plan(...flags)).plan;
+  const nth = summary.create === 0 ? 3 : 2;
   const action = { kind: 'respond', status: 200, body: { name: TOPIC, ...fields } } as const;
-  cloud.emulator.addFault({ method: 'GET', path: TOPIC, nth: 2, times: 100, action });
+  cloud.emulator.addFault({ method: 'GET', path: TOPIC, nth, times: 100, action });
   return await cloud.apply(digest, ...flags);
 }
 
