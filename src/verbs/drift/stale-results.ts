@@ -1,6 +1,8 @@
 // A resource may be just as it was applied, and still be wrong: a record keeps the address that its machine has lost.
 import type { Owned } from '../../core/log/fold.ts';
 import { publishedBy } from '../../core/log/stack-rows.ts';
+import { isOrigin, isSecretResult } from '../../core/secrets/secret-results.ts';
+import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { eachLeaf, type Keys, memberAt } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
@@ -74,7 +76,7 @@ async function checkStep(live: LiveSteps, item: PreparedStep, subject: DriftSubj
     const applied = memberOf(subject.desired, path);
     if (applied === undefined) return [];
     const unread = { unread: `${item.step.address}'s ${path}` };
-    const changed = await changedUses(live, value, applied);
+    const changed = await changedUses(live, value, applied, path === SOURCES);
     if (changed === 'unread') return [unread];
     const [first] = changed;
     if (first === undefined) return [];
@@ -117,11 +119,14 @@ async function checkOutput(
 }
 
 /** The uses whose written value lacks the live result. An edit of the template around a result leaves it there. */
-async function changedUses(live: LiveSteps, declared: Value, applied: Json) {
+async function changedUses(live: LiveSteps, declared: Value, applied: Json, isOfSecret = false) {
   // The report counts a secret among those that it can't compare.
-  const uses = usesIn(declared, applied).filter(
-    ({ reference, written }) => !reference.isPayload && !reference.isIssued && !holdsHidden(written),
-  );
+  const isSecret = ({ reference, written }: Use) =>
+    reference.isPayload ||
+    reference.isIssued ||
+    holdsHidden(written) ||
+    (isOfSecret && (isOrigin(written) || isSecretResult(reference, written)));
+  const uses = usesIn(declared, applied).filter((use) => !isSecret(use));
   await Promise.all(uses.map(({ reference }) => live.readReferred(reference.address)));
   if (uses.some(({ reference }) => !hasResults(live, reference))) return 'unread';
   return uses.filter(({ reference: { address, path }, written }) => {

@@ -103,6 +103,11 @@ describe.each([
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toMatch(/Not checked.*secret/s);
   });
 
+  it('is no drift', async () => {
+    const { cloud } = await applied();
+    expectExit(await cloud.drift(), 0);
+  });
+
   it('is sent again when a write changes it, and not for another edit of its source', async () => {
     const { cloud, declare } = await applied();
     declare(FIRST, 'web');
