@@ -39,8 +39,9 @@ function ensuresExisting({ kind, live }: StepRun): boolean {
   return kind === 'ensure' && live !== null && live.softDeleted === undefined;
 }
 
-/** Whether the log has the step's resource under any stack, also one that has given it up. */
+/** Whether the log has the step's resource under any stack, also one that has given it up, or as a new container's part. */
 function isInLog(run: StepRun): boolean {
+  if (run.isUnwrittenPart) return true;
   return run.owned !== undefined || entriesOfStep(run).length > 0 || run.ownership.model.tombstones.has(run.urn ?? '');
 }
 

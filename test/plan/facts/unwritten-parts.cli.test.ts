@@ -197,6 +197,7 @@ describe('with an existing container', () => {
   test('so does a step of another stack, and again for a new instance', async () => {
     const cloud = await applied([instance()]);
     cloud.declare([user()], { stack: 'app' });
+    expect(codesOf((await cloud.plan()).plan.diagnostics)).not.toContain('STACK_NOT_IN_LOG');
     await expectOneWrite(cloud);
     await byHand(cloud, 'DELETE', INSTANCE);
     cloud.declare([instance()]);
