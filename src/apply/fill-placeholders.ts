@@ -69,7 +69,9 @@ export function withKnownValues(planned: PlanStep, run: StepRun, results: Result
     diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: rewordSecretSafe(found.detail, inText) })),
   };
   // A replacement's dangers are about the old resource.
-  const judged = run.beforeDelete ?? run;
+  const judged = (run.beforeDelete ?? run).withValues(run.desired);
+  // The diff is the plan's. Beside a later read, a colleague's change to the declared value would look undone.
+  judged.observation = run.asPlanned?.live ?? judged.observation;
   const context = dangerContextOf(judged);
   const change = judged.live && { ...judged.live.change, diff: step.diff };
   const dangers =

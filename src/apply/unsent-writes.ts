@@ -7,7 +7,7 @@ import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnos
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
 import type { PresentObservation } from '../core/steps/action-spec.ts';
-import { display, isKnown, jsonEquals, type ValueObject } from '../core/values/value.ts';
+import { display, isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/values/value.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
 import { hasOtherMark } from '../ownership/identity/resource-index.ts';
 import { comesWithNewContainer } from '../plan/decide/built-in-parts.ts';
@@ -155,9 +155,16 @@ function wasUnknown({ run, desired, resolved, before, now }: Unsent, field: stri
   return !isModifier(field) || jsonEquals(display(resolved[field] ?? null), before?.actual[field] ?? null);
 }
 
-/** Compares the cloud's own values, which have neither the log's write-only values nor a source's content. */
-function hasMoved({ before, now }: Unsent, field: string): boolean {
-  return !isModifier(field) && !jsonEquals(before?.change.before[field] ?? null, now.change.before[field] ?? null);
+/**
+ * Whether the cloud has another value than in the plan. A field that the resource shows only in another form, such as
+ * an object's content by its checksum, counts too, unless the log may have given its value.
+ */
+function hasMoved({ run, before, now }: Unsent, field: string): boolean {
+  if (before === null || isModifier(field)) return false;
+  const differsIn = (one: JsonObject, other: JsonObject) => !jsonEquals(one[field] ?? null, other[field] ?? null);
+  if (differsIn(before.change.before, now.change.before)) return true;
+  const isOfCloud = !hasWriteOnlyValues(run, now) && !jsonEquals(before.resource, now.resource);
+  return isOfCloud && differsIn(before.actual, now.actual);
 }
 
 function fieldNames({ before }: Unsent): string {

@@ -134,6 +134,31 @@ describe('on Google', () => {
     expect(applied.stdout + applied.stderr).not.toMatch(/warning/i);
   });
 
+  it('an upload is not needed if a colleague has just uploaded the same content', async () => {
+    const bucket = google('bucket', 'storage.buckets.ensure', {
+      project: 'acme-logs',
+      name: 'acme-code',
+      location: 'EU',
+    });
+    const file = (content: string) =>
+      google('file', 'storage.buckets.objects.ensure', { bucket: 'acme-code', name: 'a.txt', content });
+    const cloud = await openProjectWith([bucket, file('1')]);
+    const old = await cloud.outOfBand('GET', '/storage/v1/b/acme-code/o/a.txt');
+    cloud.declare([bucket, file('2')]);
+    const { digest } = (await cloud.plan()).plan;
+    await cloud.outOfBand('POST', '/upload/storage/v1/b/acme-code/o?uploadType=media&name=a.txt', 2);
+    // The apply's own plan comes before the upload.
+    cloud.emulator.addFault({
+      method: 'GET',
+      path: '/o/a.txt',
+      nth: 1,
+      action: { kind: 'respond', status: 200, body: old },
+    });
+    const applied = await cloud.apply(digest);
+    expectExit(applied, 0);
+    expect([codesOf(stepAt(applied.report, 'file').diagnostics), cloud.writes]).toEqual([['NO_WRITE_NEEDED'], []]);
+  });
+
   it("a bucket's update costs one read beside those of its plan and its confirmation", async () => {
     const bucket = (team: string) =>
       google('bucket', 'storage.buckets.ensure', {

@@ -129,6 +129,16 @@ describe('a read before the write that shows nothing to change', () => {
     expect(house.cloud.written).toEqual([boxUrn('first')]);
   });
 
+  test("does not call a colleague's equal change undone", async () => {
+    const house = await withBox();
+    const steps = [
+      readBox('look', 'first', AFTER),
+      box('a', { title: 'y', labels: { of: ref('look', 'resource.boxName') } }),
+    ];
+    const report = await applyWhile(house, steps, () => house.cloud.changeBox('a', { title: 'y' }));
+    expect(at(report, 'a')).toMatchObject({ outcome: 'changed', dangers: [] });
+  });
+
   test('ends an update whose unknown value is the old one', async () => {
     const house = new House();
     house.cloud.addBox('a', { title: 'first' });
