@@ -55,43 +55,43 @@ function killAfterRequest(cloud: AnyCloud): void {
 interface Scene {
   readonly cloud: AnyCloud;
   /** Declares `source` with these labels, and the database users `user` and `other`, whose password is the seed. */
-  declare(seed: string, team?: string): void;
+  declareSeed(seed: string, team?: string): void;
 }
 
 async function onGoogle(): Promise<Scene> {
   const cloud = await openProject();
   return {
     cloud,
-    declare: (...labels) => cloud.declare([topic(...labels), instance, user(SEED), user(SEED, 'other')]),
+    declareSeed: (...labels) => cloud.declare([topic(...labels), instance, user(SEED), user(SEED, 'other')]),
   };
 }
 
 async function onYandex(): Promise<Scene> {
   const cloud = await openYcWithKnobs();
   const userOf = (name: string) => ['postgresql.user', { cluster_dependency: 'pg', name, password: SEED }] as const;
-  const declare = (seed: string, team = 'shop') =>
+  const declareSeed = (seed: string, team = 'shop') =>
     declareServices(cloud, {
       ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'),
       source: ['iam.service_account', { name: 'seeds', labels: { seed, team } }],
       user: userOf('app'),
       other: userOf('other'),
     });
-  return { cloud, declare };
+  return { cloud, declareSeed };
 }
 
 describe.each([
   ['Google', onGoogle],
   ['Yandex', onYandex],
 ])('a secret result in a write-only field on %s', (_, open) => {
-  async function applied() {
+  async function withFirstSeed() {
     const scene = await open();
-    scene.declare(FIRST);
+    scene.declareSeed(FIRST);
     await scene.cloud.applied();
     return scene;
   }
 
   it("is in none of its user's rows or reports, which have its origin, and is not checked", async () => {
-    const { cloud } = await applied();
+    const { cloud } = await withFirstSeed();
     const rows = cloud.rows.filter((row) => JSON.stringify(row).includes('"step":"user"'));
     const { plan } = await cloud.plan();
     expect(stepAt(plan, 'user').desired?.['@sources']).toEqual([
@@ -104,38 +104,38 @@ describe.each([
   });
 
   it('is no drift', async () => {
-    const { cloud } = await applied();
+    const { cloud } = await withFirstSeed();
     expectExit(await cloud.drift(), 0);
   });
 
   it('is sent again when a write changes it, and not for another edit of its source', async () => {
-    const { cloud, declare } = await applied();
-    declare(FIRST, 'web');
+    const { cloud, declareSeed } = await withFirstSeed();
+    declareSeed(FIRST, 'web');
     expect(await written(cloud)).toEqual(['source']);
-    declare(SECOND, 'web');
+    declareSeed(SECOND, 'web');
     expect((await written(cloud)).toSorted()).toEqual(['other', 'source', 'user']);
     expect(await changes(cloud)).toEqual([]);
   });
 
   it('stays pending for each user that --target leaves out, also over another write of its source', async () => {
-    const { cloud, declare } = await applied();
-    declare(SECOND);
+    const { cloud, declareSeed } = await withFirstSeed();
+    declareSeed(SECOND);
     expect(await written(cloud, '--target', 'source')).toEqual(['source']);
-    declare(SECOND, 'web');
+    declareSeed(SECOND, 'web');
     expect(await written(cloud, '--target', 'source')).toEqual(['source']);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
     expect(stdout).toMatch(/the source of the secret in password has changed: resource\.labels\.seed of /);
     expect(await written(cloud, '--target', 'user')).toEqual(['user']);
     expect(await changes(cloud)).toEqual(['other']);
     expect(await written(cloud)).toEqual(['other']);
-    declare(SECOND, 'ops');
+    declareSeed(SECOND, 'ops');
     expect(await written(cloud)).toEqual(['source']);
     expect(JSON.stringify(cloud.rows.filter((row) => row['type'] === 'provider.fact').at(-1))).not.toContain('pending');
   });
 
   it('stays pending if the write of its source is killed', async () => {
-    const { cloud, declare } = await applied();
-    declare(SECOND);
+    const { cloud, declareSeed } = await withFirstSeed();
+    declareSeed(SECOND);
     await cloud.applied('--target', 'source');
     killAfterRequest(cloud);
     await cloud.applied('--target', 'source');

@@ -54,7 +54,7 @@ async function opened(steps: readonly Step[], runs: RunsInfra = infraInside): Pr
   return cloud;
 }
 
-async function applied(steps: readonly Step[], runs?: RunsInfra): Promise<Cloud> {
+async function openWith(steps: readonly Step[], runs?: RunsInfra): Promise<Cloud> {
   const cloud = await opened(steps, runs);
   await cloud.applied();
   cloud.resetRequests();
@@ -148,7 +148,7 @@ describe.each([
   });
 
   test('it gets the password again if its instance was deleted', async () => {
-    const cloud = await applied([instance(), user()], runs);
+    const cloud = await openWith([instance(), user()], runs);
     await byHand(cloud, 'DELETE', INSTANCE);
     await cloud.applied();
     expect(sentPasswords(cloud)).toEqual([PASSWORD]);
@@ -189,13 +189,13 @@ test.each([
 
 describe('with an existing container', () => {
   test('a later step sends its password', async () => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     cloud.declare([instance(), user()]);
     await expectOneWrite(cloud);
   });
 
   test('so does a step of another stack, and again for a new instance', async () => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     cloud.declare([user()], { stack: 'app' });
     expect(codesOf((await cloud.plan()).plan.diagnostics)).not.toContain('STACK_NOT_IN_LOG');
     await expectOneWrite(cloud);
@@ -207,7 +207,7 @@ describe('with an existing container', () => {
   });
 
   test('an adoption of the container changes nothing', async () => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     await byHand(cloud, 'PATCH', INSTANCE, { settings: { tier: 'db-custom-2-7680' } });
     await cloud.confirm('adopt playbook.yaml');
     expect(cloud.rows.at(-1)).toMatchObject({ provider_fact: { origin: 'adopted' } });
@@ -217,7 +217,7 @@ describe('with an existing container', () => {
   });
 
   test('nor does its handover to another stack', async () => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     cloud.declare([instance()], { stack: 'data' });
     await cloud.confirm('adopt playbook.yaml --take-over prod');
     cloud.declare([instance(), user()], { stack: 'data' });
@@ -236,7 +236,7 @@ describe('with an existing container', () => {
   });
 
   test('so does the user of an instance that somebody has made anew', async () => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     await byHand(cloud, 'DELETE', INSTANCE);
     await createByHand(cloud);
     cloud.declare([instance(), user()]);
@@ -244,7 +244,7 @@ describe('with an existing container', () => {
   });
 
   test('a user that has a fact gets its password only with a new revision', async () => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     cloud.declare([instance(), user()]);
     await cloud.confirm('adopt playbook.yaml');
     await expectNoWrite(cloud);
@@ -254,7 +254,7 @@ describe('with an existing container', () => {
   });
 
   test('a user that was forgotten keeps its password', async () => {
-    const cloud = await applied([instance(), user()]);
+    const cloud = await openWith([instance(), user()]);
     await cloud.confirm('forget', (await plannedUser(cloud)).urn ?? '');
     await expectNoWrite(cloud);
   });
@@ -290,7 +290,7 @@ describe('after an apply that did not send the password', () => {
     [
       'an existing instance',
       async () => {
-        const cloud = await applied([instance()]);
+        const cloud = await openWith([instance()]);
         cloud.declare([instance(), user()]);
         return cloud;
       },
@@ -316,7 +316,7 @@ describe('after an apply that did not send the password', () => {
     ['its own stack', [instance(), user()], 'prod'],
     ['another stack', [user()], 'app'],
   ])("%s sends it although the instance's create has no outcome", async (_, steps, stack) => {
-    const cloud = await applied([instance()]);
+    const cloud = await openWith([instance()]);
     const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
     const intent = rows.findIndex((row) => row.includes('"provider.intent"'));
     cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, intent + 1).join('\n')}\n`);
@@ -329,7 +329,7 @@ describe('deleting', () => {
   const deletes = (cloud: Cloud) => cloud.writes.filter((write) => write.startsWith('DELETE'));
 
   test('destroy leaves the user to its instance', async () => {
-    const cloud = await applied([instance(), user()]);
+    const cloud = await openWith([instance(), user()]);
     expectExit(await destroyAll(cloud), 0);
     expect(deletes(cloud)).toEqual([expect.stringMatching(/instances\/db$/)]);
     await cloud.applied();
@@ -338,7 +338,7 @@ describe('deleting', () => {
 
   test('a prune keeps the user, and a delete step deletes it', async () => {
     const root = { name: `${INSTANCE}/users/root`, host: '%' };
-    const cloud = await applied([instance('MYSQL_8_0'), user('root', root)]);
+    const cloud = await openWith([instance('MYSQL_8_0'), user('root', root)]);
     cloud.declare([instance('MYSQL_8_0')]);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
     expect(stdout).toContain('To delete it, write a delete step.');
@@ -350,7 +350,7 @@ describe('deleting', () => {
   });
 
   test('a prune deletes a default user that was adopted', async () => {
-    const cloud = await applied([instance('MYSQL_8_0')]);
+    const cloud = await openWith([instance('MYSQL_8_0')]);
     cloud.declare([instance('MYSQL_8_0'), user('root')]);
     await cloud.confirm('adopt playbook.yaml');
     cloud.declare([instance('MYSQL_8_0')]);
