@@ -1,6 +1,6 @@
 // How a report for people words an unknown value. Digests, stored plans and JSON keep the placeholder of `display`.
 
-import { hasSecretForm, isSecretPlace } from '../secrets/secret-keys.ts';
+import { hasSecretForm, isPublicText, isSecretPlace } from '../secrets/secret-keys.ts';
 import { SOURCES } from '../secrets/secret-sources.ts';
 import { eachLeaf, mapLeaves } from '../value-paths.ts';
 import { shownResult } from './declared-results.ts';
@@ -52,12 +52,18 @@ export function rewording(values: Value, showsHashes: boolean, isMissing = false
   return <T>(data: T) => mapLeaves(data as Json, (leaf) => (typeof leaf === 'string' ? reword(leaf) : leaf)) as T;
 }
 
-/** The results in a field that is named like a secret, and in a secret's sources. They keep their placeholders. */
+/**
+ * The results in a secret's sources, and in a field that is named like a secret, unless that gets the name of a key or
+ * a secret. They keep their placeholders.
+ */
 function resultsInSecrets(values: Value): ReadonlySet<string> {
   const found = new Set<string>();
   eachLeaf(values, (leaf, keys) => {
-    if (isUnknown(leaf as Value) && (keys.includes(SOURCES) || isSecretPlace(values, keys)))
-      for (const ref of referencesIn(leaf as Value)) found.add(referenceText(ref));
+    const value = leaf as Value;
+    if (!isUnknown(value)) return;
+    const isName = () => isPublicText(textWith(piecesIn(value).map(withShownResult), PLAIN_WORD));
+    if (keys.includes(SOURCES) || (isSecretPlace(values, keys) && !isName()))
+      for (const ref of referencesIn(value)) found.add(referenceText(ref));
   });
   return found;
 }

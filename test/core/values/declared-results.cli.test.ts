@@ -89,3 +89,19 @@ it.each([
   expect(text).toContain('? web');
   expect(text.slice(text.indexOf('? web'))).not.toMatch(/orders/i);
 });
+
+it("a key's name is shown under a field that is named like a secret", async () => {
+  const ring = `${PROJECT}/locations/europe-west1/keyRings/main`;
+  const text = await planText([
+    google('ring', 'cloudkms.keyRings.ensure', { name: ring }),
+    google('key', 'cloudkms.keyRings.cryptoKeys.ensure', {
+      name: `${ring}/cryptoKeys/data`,
+      purpose: 'ENCRYPT_DECRYPT',
+    }),
+    google('web', 'run.services.ensure', {
+      name: `${PROJECT}/locations/europe-west1/services/web`,
+      template: { encryptionKey: '{{ steps.key.resource.name }}', containers: [{ image: 'hello' }] },
+    }),
+  ]);
+  expect(text).toMatch(/encryptionKey:\s+\S+\/cryptoKeys\/data/);
+});
