@@ -64,6 +64,8 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   if (after !== null && fields.some((one) => isGuard(one) || isUnspecified(after, one))) return ANY_VALUE;
   if (!fields.some(isUnanswered)) return null;
   if (after === null) return LEFT_AS_IT_IS;
+  const isShownElsewhere = resource.rules.compare.same?.[fields.at(-1)?.path ?? ''];
+  if (isShownElsewhere?.(after, undefined, live, resource.fields, decided.input.numberOf) === true) return null;
   return decided.isRevised && revisedFields(resource).includes(top) ? null : UNANSWERED;
 }
 

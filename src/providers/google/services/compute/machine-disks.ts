@@ -5,7 +5,7 @@ import { withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
 import { type CallsFor, elementAt, type FieldEdit, type MethodCall } from '../../generic/model/calls.ts';
-import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal, Same } from '../../generic/model/kind-rules.ts';
 import { lastId, locationIn } from '../../tables/names.ts';
 
 const disksOf = (holder: JsonObject) => listOf(holder['disks']).map(objectOf);
@@ -49,6 +49,15 @@ export const withoutInitializeParams: Completion = (request) => {
 const bootSizeIn = (changes: FieldEdit['changes']) =>
   changes.find(({ node }) => node.keys.join('.') === 'disks.0.initializeParams.diskSizeGb');
 const isZonal = (disk: JsonObject) => /(^|\/)zones\//.test(textAt(disk, 'source'));
+
+/** Google does not return `initializeParams`. A disk that was grown by hand to the declared size needs no request. */
+export const hasDeclaredSize: Same = (declared, _, machine, step) => {
+  const isAsked = (disk: JsonObject) => String(objectOf(disk['initializeParams'])['diskSizeGb']) === String(declared);
+  const sizes = disksOf(objectOf(step)).flatMap((disk, at) =>
+    isAsked(disk) ? [disksOf(machine)[at]?.['diskSizeGb']] : [],
+  );
+  return sizes.length > 0 && sizes.every((size) => String(size) === String(declared));
+};
 
 /** Adds the growth of the boot disk, which has a method of its own, to the calls for the other changes of `disks`. */
 export function withBootDiskGrowth(otherCalls: CallsFor): CallsFor {

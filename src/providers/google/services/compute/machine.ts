@@ -37,6 +37,7 @@ import { MACHINE_FIELDS, TEMPLATE_FIELDS } from './fields.ts';
 import { LOGIN_KEYS, withoutLoginItems } from './login-keys.ts';
 import {
   BOOT_DISK_GROWTH,
+  hasDeclaredSize,
   shrinkHint,
   withBootDiskGrowth,
   withMachineDisks,
@@ -264,7 +265,12 @@ const machine = refine('compute.instances', {
     needsStop: NEEDS_STOP,
   },
   compare: {
-    same: { 'serviceAccounts.email': defaultAccount, minCpuPlatform: anyCpuPlatform, status: reachesStatus },
+    same: {
+      'serviceAccounts.email': defaultAccount,
+      minCpuPlatform: anyCpuPlatform,
+      status: reachesStatus,
+      'disks.initializeParams.diskSizeGb': hasDeclaredSize,
+    },
     // A machine can't be without these.
     keptByPrune: { machineType: true, disks: true, networkInterfaces: true },
   },
