@@ -27,14 +27,15 @@ export async function remove(cloud: Cloud, how: 'destroy' | 'prune', ...staying:
   return { code, deleted, stdout };
 }
 
-export async function byHand({ emulator }: Cloud, method: string, name: string, body: object): Promise<void> {
+export async function byHand(cloud: Cloud, method: string, name: string, body: object): Promise<void> {
   const headers = {
     authorization: 'Bearer other',
     'content-type': 'application/json',
     'x-forwarded-host': 'sqladmin.googleapis.com',
   };
-  const { status } = await fetch(`${emulator.url}/v1/${name}`, { method, headers, body: JSON.stringify(body) });
-  expect(status).toBe(200);
+  const answer = await fetch(`${cloud.emulator.url}/v1/${name}`, { method, headers, body: JSON.stringify(body) });
+  expect(answer.status).toBe(200);
+  await cloud.finishOperation(await answer.text(), 'other');
 }
 
 export const BOTH = ['destroy', 'prune'] as const;

@@ -48,7 +48,9 @@ export function judgeAdopted({ tally }: Ledger, adoption: Adoption, { document, 
       declared && (things.get(step.resource_id ?? '') ?? thingsLabelled(things, declaredLabel(declared))[0]);
     const fields = declared?.kind.mutableFields ?? [];
     const left = fields.find((one) => declared && thing && isUnacceptable(declared, thing, one));
-    if (thing && left?.hiddenValues?.includes(String(liveValueOf(thing, left)))) {
+    // An adoption that had nothing to confirm has left the open intent unsettled.
+    const isUnsettled = !adoption.argv.includes('--confirm') && namesOpenIntent(step, '');
+    if (!isUnsettled && thing && left?.hiddenValues?.includes(String(liveValueOf(thing, left)))) {
       tally.count('values that an adoption must leave');
       judgeLeftValue(step, entry, left);
     }
@@ -56,7 +58,7 @@ export function judgeAdopted({ tally }: Ledger, adoption: Adoption, { document, 
       entry.fields.every((path) => left !== undefined && namesField([path], left.input)) &&
       fields.every((one) => one === left || !differsAt({ leaves: [], diff: entry.diff }, one.input));
     if (isOnlyLeft) continue;
-    if (adoption.argv.includes('--confirm') || !namesOpenIntent(step, ''))
+    if (!isUnsettled)
       throw new Breach(3, 'a resource has drift after its adoption', `${entry.urn} ${JSON.stringify(entry.diff)}`);
     tally.excuse('adopted steps', 'an open intent');
   }
