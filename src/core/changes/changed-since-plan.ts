@@ -94,7 +94,7 @@ export function appearedSincePlan(): Diagnostic {
   const detail =
     "the plan wanted to create this resource, but it exists by now. No read shows whether it has the step's write-only values, such as a password. It was not touched.";
   const hint =
-    'Plan again. If that plan shows no update, apply it, and then raise the step\'s "revision" to send them.';
+    'Plan again. If that plan shows no update, apply it. If the step has a password, then raise its "revision" to set that.';
   return diagnostic('STALE', detail, { hint });
 }
 

@@ -27,8 +27,8 @@ async function destroy(cloud: Cloud): Promise<void> {
 it.concurrent.each(LATE)('the member %s lives from one apply to the destroy', async (member) => {
   const cloud = await shop(backend(), publisher(member));
   const shown = await cloud.run(['plan', 'playbook.yaml'], { COLUMNS: '300' });
-  expect(shown.stdout.split('Steps')[0]).toContain(
-    'serviceAccount:(known after apply: backend.resource.template.serviceAccount',
+  expect(shown.stdout.split('Steps')[0]).toMatch(
+    /serviceAccount:\(known after apply: (from )?backend\.resource\.template\.serviceAccount\)/,
   );
   expectExit(await cloud.plan('--offline'), 0);
 
