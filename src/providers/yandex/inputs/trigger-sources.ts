@@ -69,9 +69,11 @@ const logSourceRule = matches(
   /[\w.-]/,
 );
 
+const READ_IT = 'Let the function or container read the secret from Lockbox.';
+
 export const SOURCE_FIELDS: readonly Field[] = [
   setting(textField('cron_expression', { rule: cronRule })),
-  { ...setting(optionalText('payload', 4096)), mayHoldSecrets: true },
+  { ...setting(optionalText('payload', 4096)), mayHoldSecrets: true, secretHint: READ_IT },
   setting(textField('bucket_id', { rule: domainRule })),
   setting(filter(choiceField('events', ['create-object', 'update-object', 'delete-object']))),
   setting(optionalText('prefix', 1024)),
