@@ -41,8 +41,21 @@ import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
 import type { Dependency, OperationState, Target } from '../providers/read-records.ts';
 import type { IssuedKey } from '../providers/write-records.ts';
 import type { PreparedStep } from './prepare/link-steps.ts';
-import { inputDiagnostic, NO_RESULT, type Results, resolveInput, type StepResult } from './prepare/references.ts';
-import { originOf, type ResultSource, takeOutSecretResults, withRestatedSources } from './prepare/secret-sources.ts';
+import {
+  inputDiagnostic,
+  NO_RESULT,
+  type Results,
+  resolveInput,
+  resultAt,
+  type StepResult,
+} from './prepare/references.ts';
+import {
+  checkLackingResults,
+  originOf,
+  type ResultSource,
+  takeOutSecretResults,
+  withRestatedSources,
+} from './prepare/secret-sources.ts';
 
 /**
  * The conclusion that a read allows about an open intent, which is a request that an earlier run sent without recording
@@ -520,13 +533,15 @@ export class StepRun {
     const { step, spec, declaration } = this.item;
     const late = takeOutLateSecrets(spec, this.desired, resolved);
     if (late === null && !(SOURCES in resolved)) return resolved;
-    const originFor = ({ address, path }: Reference) => {
-      const source = (steps?.get(address) ?? this.dependencies.find((one) => one.address === address))?.resultSource;
+    const originFor = ({ address, path: whole }: Reference) => {
+      const other = steps?.get(address) ?? this.dependencies.find((one) => one.address === address);
+      const { source, path } = other?.listedSource(whole) ?? { source: other?.resultSource, path: whole };
       const logged = this.ownership.model.secretResults?.().get(source?.id ?? '');
       return originOf(path, source, logged?.get(path)?.changes);
     };
     const all = new Map([...(declaration.secrets ?? []), ...(late?.secrets ?? [])]);
     const { values, secrets } = takeOutSecretResults(late?.values ?? resolved, all, originFor);
+    checkLackingResults(values, secrets);
     this.item = { ...this.item, step: { ...step, secrets }, declaration: { ...declaration, secrets } };
     return values;
   }
@@ -554,6 +569,19 @@ export class StepRun {
     return id === null
       ? undefined
       : { id, creationMark: isNew ? facts[0]?.creation_mark : this.live?.creationMark, facts };
+  }
+
+  /** For a path into one resource of a list step's result: that resource, and the path in it. Otherwise null. */
+  listedSource(path: string): { readonly source: ResultSource; readonly path: string } | null {
+    const [, element, rest] = /^(resource(?:\.\w+)?\[\d+\])(\..+)$/.exec(path) ?? [];
+    if (this.kind !== 'read' || element === undefined) return null;
+    const identify = (at: string, desired: JsonObject = {}) =>
+      this.item.catalogue.results.identifyRead(desired, objectOf(resultAt(this.result, at)));
+    if (!this.result.complete || identify('resource', displayObject(this.desired)).id !== '') return null;
+    const { id, creationMark } = identify(element);
+    return id === ''
+      ? null
+      : { source: { id, creationMark, facts: this.resultSource?.facts ?? [] }, path: `resource${rest}` };
   }
 
   /** A copy of the step with other desired values. Its notes go to this step. */

@@ -24,6 +24,9 @@ import { isOrigin } from './secret-results.ts';
  */
 export const SOURCES = '@sources';
 
+/** Under `SOURCES`: a result that its step lacks, and that the secret's template can do without, as by `default`. */
+export const NO_SUCH_RESULT = '(no such result)';
+
 /** Each secret of the step with its readable path in the input, in the order of `step.secrets`. */
 export function placedSecrets({ input, secrets }: Pick<Step, 'input' | 'secrets'>) {
   if (secrets === undefined) return [];
@@ -83,7 +86,8 @@ export class ResolvedSecrets {
     try {
       return this.#valueOf(secret, payloads);
     } catch (error) {
-      if (!(error instanceof DiagnosticError) || secret.results.size === 0) throw error;
+      const hasSecretResult = [...secret.results.values()].some((result) => result !== NO_SUCH_RESULT);
+      if (!(error instanceof DiagnosticError) || !hasSecretResult) throw error;
       const detail = 'The template of a secret fails on a secret result. The reason may quote it, so it is not shown.';
       throw failure(
         'TEMPLATE_INVALID',
@@ -98,6 +102,8 @@ export class ResolvedSecrets {
       const ofStep = secret.refs.filter((one) => one.address === address);
       const ref = ofStep.find((one) => one.path === path) ?? ofStep.find((one) => one.tailOf === path);
       const result = ref && this.#results.get(ref);
+      if (result === NO_SUCH_RESULT)
+        throw failure('TEMPLATE_UNDEFINED', `the result of step ${address} has no ${JSON.stringify(path)}.`);
       return ref?.isPayload ? payloads.get(String(result)) : result;
     });
   }

@@ -9,6 +9,7 @@ import {
   shortList,
   throwErrors,
 } from '../../core/diagnostics.ts';
+import { NO_SUCH_RESULT, SOURCES } from '../../core/secrets/secret-sources.ts';
 import type { InputProblem } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
@@ -16,15 +17,19 @@ import { memberAt, pathKeys } from '../../core/value-paths.ts';
 import { holdsHidden, isHidden } from '../../core/values/redaction-marks.ts';
 import {
   type DeferredTemplate,
+  isMap,
+  isUnknown,
   type Json,
   type JsonObject,
   type LateExpression,
+  listAt,
   objectOf,
   type Reference,
   referenceText,
   resolveValue,
   unknownsIn,
   type Value,
+  type ValueObject,
 } from '../../core/values/value.ts';
 import { checkLateInputs } from '../../playbook/modules/late-inputs.ts';
 
@@ -72,7 +77,27 @@ export function resolveReferences(step: Step, value: Value, results: Results): V
       throw new DiagnosticError(errors.map((found) => ({ ...found, ...place })));
     }
   };
-  return resolveValue(value, resolve, resolve);
+  return resolveValue(withLackingSources(step, value, results), resolve, resolve);
+}
+
+/** `@sources` lists each result of a secret. Like any other template, the secret's needs only the required ones. */
+function withLackingSources({ secrets }: Step, value: Value, results: Results): Value {
+  if (secrets === undefined || !isMap(value) || !(SOURCES in value)) return value;
+  const waiting = [...secrets.values()].filter(({ refs }) => refs.length > 0);
+  const isLacking = (ref: Reference | undefined, required: readonly Reference[] = []) => {
+    if (ref === undefined || required.map(referenceText).includes(referenceText(ref))) return false;
+    const result = results(ref.address);
+    return result?.complete === true && resultAt(result, ref.tailOf ?? ref.path) === undefined;
+  };
+  const sources = (listAt(value, SOURCES) as readonly ValueObject[]).map((entry, index) => ({
+    ...entry,
+    from: listAt(entry, 'from').map((source, position) => {
+      const { refs = [], required } = waiting[index] ?? {};
+      const isOptional = isUnknown(source) && !refs[position]?.isPayload;
+      return isOptional && isLacking(refs[position], required) ? NO_SUCH_RESULT : source;
+    }),
+  }));
+  return { ...value, [SOURCES]: sources };
 }
 
 function evaluatePart(part: Reference | DeferredTemplate, results: Results) {
@@ -106,7 +131,7 @@ function withoutHidden(found: Diagnostic, part: Reference | DeferredTemplate, re
  */
 export function resolveInput(step: Step, value: Value, results: Results): Value {
   const resolved = resolveReferences(step, value, results);
-  for (const { unknown } of holdsHidden(resolved) ? unknownsIn(value) : []) {
+  for (const { unknown } of holdsHidden(resolved) ? unknownsIn(withLackingSources(step, value, results)) : []) {
     if (!holdsHidden(resolveReferences(step, unknown, results))) continue;
     const detail = `A value that is made of ${shortList(unknown.refs.map(referenceText))} has a secret, which a result does not hold.`;
     const source = positionOfPart(step, unknown.template ?? unknown.refs[0] ?? { address: '', path: '' });

@@ -6,7 +6,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { loggedSources, withShownSources } from '../../core/secrets/logged-sources.ts';
 import type { Secret, Secrets } from '../../core/secrets/secret.ts';
 import { isOrigin, isSecretResult, type Origin } from '../../core/secrets/secret-results.ts';
-import { SOURCES } from '../../core/secrets/secret-sources.ts';
+import { NO_SUCH_RESULT, ResolvedSecrets, SOURCES } from '../../core/secrets/secret-sources.ts';
 import { type CreationMark, isOtherMark } from '../../core/steps/creation-mark.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
@@ -63,6 +63,13 @@ export function takeOutSecretResults(
     return { ...entry, from };
   });
   return { values: SOURCES in desired ? { ...desired, [SOURCES]: sources } : desired, secrets: all };
+}
+
+/** Throws DiagnosticError if the template of a secret can't do without a result that its step lacks. */
+export function checkLackingResults(desired: ValueObject, secrets: Secrets): void {
+  for (const { secret, entry } of withEntries(secrets, desired))
+    if ([...listAt(entry, 'from'), ...secret.results.values()].includes(NO_SUCH_RESULT))
+      new ResolvedSecrets(secrets, desired).reveal(secret);
 }
 
 /** Each secret that is made of results, with its entry in `@sources`. */

@@ -13,11 +13,11 @@ import type { Known } from '../template/known-values.ts';
 import { type Passed, PassedError } from '../template/passed-template-text.ts';
 import { Missing } from '../template/path-lookup.ts';
 import { awaitedBy } from '../template/pending-values.ts';
-import { secretOf, sourcesIn } from '../template/secret-propagation.ts';
+import { revealed, secretOf, sourcesIn } from '../template/secret-propagation.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { child, nodeAt, positionOf, type TreeNode } from '../yaml/tree.ts';
 import { conform, type DeclaredInput, hasSecret, type InputCheck, type InputSpec, placeholderFor } from './inputs.ts';
-import { checkedLater, type LateInput } from './late-inputs.ts';
+import { checkedLater, type LateInput, secretCheckedLater } from './late-inputs.ts';
 
 /** The `with` of a step that uses a module. */
 export interface Arguments {
@@ -88,6 +88,8 @@ export class InputValues implements InputSource {
       report: (keys, code, problem, hint) => findings.add(code, detailOf(keys, problem), placeOf(keys), { hint }),
       later: (part, spec, keys) =>
         checkedLater(part, { spec, keys, diagnose, fallback: () => plainDefault(spec, keys, variables) }),
+      secretLater: (part, spec, keys) =>
+        secretCheckedLater(part, { spec, keys, diagnose, fallback: () => revealedDefault(spec, keys, variables) }),
       seal: (part, keys) => mapLeaves(part, (leaf, below) => seal(leaf, below, variables), keys),
       isUntyped: (keys) => isFromSet(placeOf(keys)),
     };
@@ -149,11 +151,23 @@ export class InputValues implements InputSource {
 const COMPARE_IT = "compare the result in `with`, as in `{{ RESULT == 'yes' }}`";
 const CONVERT_IT = 'correct that value, or convert it with a filter in `with`';
 
-/** A result can stand for no default that is secret, or that waits for another result. */
-function plainDefault(spec: InputSpec, [name = '', ...below]: Keys, variables: Variables): Rendered | undefined {
-  if (spec.default === undefined || hasSecret(spec)) return undefined;
+/** A result can stand for no default that waits for another result. */
+function knownDefault(spec: InputSpec, [name = '', ...below]: Keys, variables: Variables): Rendered | undefined {
+  if (spec.default === undefined) return undefined;
   const value = below.length === 0 ? unlessFailing(() => variables.written(name)) : (spec.default as Rendered);
-  return value === undefined || sourcesIn(value).length > 0 || awaitedBy(value).length > 0 ? undefined : value;
+  return value === undefined || awaitedBy(value).length > 0 ? undefined : value;
+}
+
+/** A public result can stand for no default that is secret. */
+function plainDefault(spec: InputSpec, keys: Keys, variables: Variables): Rendered | undefined {
+  const value = hasSecret(spec) ? undefined : knownDefault(spec, keys, variables);
+  return value === undefined || sourcesIn(value).length > 0 ? undefined : value;
+}
+
+/** Only for use inside a secret. */
+function revealedDefault(spec: InputSpec, keys: Keys, variables: Variables): Rendered | undefined {
+  const value = knownDefault(spec, keys, variables);
+  return value === undefined ? value : revealed(value);
 }
 
 /** The variables of the environment, and other secrets, that a part of an input is made from. */

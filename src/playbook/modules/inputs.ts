@@ -151,6 +151,7 @@ export interface InputCheck {
   seal(value: Rendered, keys: Keys): Rendered;
   /** Leaves the check of an unknown value until it is known. */
   later(value: Unknown, spec: InputSpec, keys: Keys): Unknown;
+  secretLater(value: Secret, spec: InputSpec, keys: Keys): Secret;
   /** A command line has no types, so `--set id=123` may mean a string. */
   isUntyped(keys: Keys): boolean;
 }
@@ -169,7 +170,9 @@ export function conform(given: Rendered, spec: InputSpec, keys: Keys, check: Inp
     return value;
   }
   const checked = isUnknown(value as Value) ? check.later(value as Unknown, spec, keys) : value;
-  return conformMembers(spec.secret ? check.seal(checked, keys) : checked, spec, keys, check);
+  const sealed = spec.secret ? check.seal(checked, keys) : checked;
+  const isWaiting = sealed instanceof Secret && sealed.refs.length > 0;
+  return conformMembers(isWaiting ? check.secretLater(sealed, spec, keys) : sealed, spec, keys, check);
 }
 
 function converted(given: Rendered, { type }: InputSpec, isUntyped: () => boolean): Rendered {

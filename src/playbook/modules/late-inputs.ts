@@ -2,7 +2,7 @@
 // keeps its form, because providers and digests read that. So the check travels with copies of its references.
 
 import { type Diagnostic, DiagnosticError, isError, shortList } from '../../core/diagnostics.ts';
-import { isCollection, type Rendered, type RenderedObject } from '../../core/secrets/secret.ts';
+import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { type Keys, memberAt } from '../../core/value-paths.ts';
 import { copyOf } from '../../core/values/declared-results.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
@@ -22,7 +22,7 @@ import {
   unknownOf,
   type Value,
 } from '../../core/values/value.ts';
-import { convertedTemplate } from '../render/deferred-templates.ts';
+import { convertedTemplate, outlineOf } from '../render/deferred-templates.ts';
 import { NAMED_STEPS } from '../template/doubled-names.ts';
 import { withoutDecimals } from '../template/known-values.ts';
 import { readerOf } from '../template/path-lookup.ts';
@@ -33,14 +33,14 @@ export interface LateInput {
   readonly spec: InputSpec;
   /** They start with the input's name. */
   readonly keys: Keys;
-  /** The value for null. Undefined if there is none, or if it is secret or unknown itself. */
+  /** The value for null. Undefined if there is none, if it is unknown, or if it is secret and the value is not. */
   fallback(): Rendered | undefined;
   diagnose(keys: Keys, problem: string, severity: 'error' | 'warning'): Diagnostic;
 }
 
 interface Check {
   readonly input: LateInput;
-  readonly value: Unknown;
+  readonly value: Unknown | Secret;
   /** From the last time that the value was known. */
   warnings: readonly Diagnostic[];
 }
@@ -54,14 +54,8 @@ export function checkedLater(given: Unknown, input: LateInput): Unknown {
   if (readerOf(given) !== undefined) return given;
   const convert = (value: Rendered) => conformed(value, input);
   const isWhole = given.parts?.length === 1;
-  const copies = new Map(
-    given.refs.map((ref) => {
-      const copy = copyOf(ref);
-      const named = NAMED_STEPS.get(ref);
-      if (named !== undefined) NAMED_STEPS.set(copy, named);
-      return [ref, convertedBy(copy, ref, (found) => (isWhole ? (withoutDecimals(convert(found)) as Json) : found))];
-    }),
-  );
+  const convertWhole = (found: Json) => (isWhole ? (withoutDecimals(convert(found)) as Json) : found);
+  const copies = new Map(given.refs.map((ref) => [ref, convertedCopy(ref, convertWhole)]));
   const copied = (ref: Reference) => copies.get(ref) ?? ref;
   const value =
     given.parts === null
@@ -70,6 +64,26 @@ export function checkedLater(given: Unknown, input: LateInput): Unknown {
   const check: Check = { input, value, warnings: [] };
   for (const [ref, copy] of copies) CHECKS.set(copy, [...(CHECKS.get(ref) ?? []), check]);
   return value;
+}
+
+/** The same for a secret that waits for results. `@sources` has its references, so `checkLateInputs` finds it there. */
+export function secretCheckedLater(given: Secret, input: LateInput): Secret {
+  // A loop can open a waiting list or map, and a copy would lack that outline.
+  if (outlineOf(given) !== given) return given;
+  const refs = given.refs.map((ref) => convertedCopy(ref, (found) => found));
+  const value = new Secret({ ...given, refs }, (results) => {
+    const found = given.reveal(results);
+    return found === undefined ? found : (withoutDecimals(conformed(found, input)) as Json);
+  });
+  const check: Check = { input, value, warnings: [] };
+  for (const [at, copy] of refs.entries()) CHECKS.set(copy, [...(CHECKS.get(given.refs[at] ?? copy) ?? []), check]);
+  return value;
+}
+
+function convertedCopy(ref: Reference, convert: (found: Json) => Json): Reference {
+  const [copy, named] = [copyOf(ref), NAMED_STEPS.get(ref)];
+  if (named !== undefined) NAMED_STEPS.set(copy, named);
+  return convertedBy(copy, ref, convert);
 }
 
 function partOf(input: LateInput, key: string, spec: InputSpec, hasDefault: boolean): LateInput {
@@ -125,8 +139,9 @@ export function lateInputWarnings(value: Value): readonly Diagnostic[] {
   return [...checksIn(value)].flatMap(({ warnings }) => warnings);
 }
 
-function knownValueOf(value: Unknown, results: ReferenceLookup): Json | undefined {
+function knownValueOf(value: Unknown | Secret, results: ReferenceLookup): Json | undefined {
   try {
+    if (value instanceof Secret) return value.reveal(results);
     const resolved = resolveValue(value, results, (template) => template.evaluate(results));
     return isKnown(resolved) ? resolved : undefined;
   } catch (error) {

@@ -2,7 +2,7 @@
 import type { Owned } from '../../core/log/fold.ts';
 import { publishedBy } from '../../core/log/stack-rows.ts';
 import { isOrigin, isSecretResult } from '../../core/secrets/secret-results.ts';
-import { SOURCES } from '../../core/secrets/secret-sources.ts';
+import { NO_SUCH_RESULT, SOURCES } from '../../core/secrets/secret-sources.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { eachLeaf, type Keys, memberAt } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
@@ -131,7 +131,8 @@ async function changedUses(live: LiveSteps, declared: Value, applied: Json, isOf
   if (uses.some(({ reference }) => !hasResults(live, reference))) return 'unread';
   return uses.filter(({ reference: { address, path }, written }) => {
     const value = resultAt(live.results.get(address), path);
-    if (value === undefined || typeof value === 'object') return true;
+    if (value === undefined) return written !== NO_SUCH_RESULT;
+    if (typeof value === 'object') return true;
     return !leavesOf(written).some((text) => hasWord(text, String(value)));
   });
 }

@@ -252,6 +252,68 @@ describe('which results are secret', () => {
   });
 });
 
+describe('a secret with a result that its step lacks', () => {
+  const HOST = 'steps.old.resource.labels.host';
+
+  it.each([
+    ['by its form', `db://app:${SECOND}@{{ ${HOST} | default('main') }}`, `db://app:${SECOND}@main`],
+    ['by the filter', `{{ ${HOST} | default('main') | secret }}`, 'main'],
+    ['by a variable', `{{ env.DB_USER | secret }}@{{ ${HOST} if ${HOST} is defined else 'main' }}`, 'app@main'],
+  ])('takes its default, if it is secret %s', async (_, value, sent) => {
+    const cloud = await besideOld(service({ DSN: value }));
+    expect(await leaksOfApply(cloud)).toEqual([]);
+    expect(await liveVariable(cloud)).toBe(sent);
+    expectExit(await cloud.run(['drift', 'playbook.yaml'], { DB_USER: 'app' }), 0);
+  });
+
+  it.each([`{{ ${HOST} | secret }}`, `db://app:${SECOND}@{{ ${HOST} if steps.old.resource.uri else 'main' }}`])(
+    'blocks the plan without a default: %s',
+    async (value) => {
+      const cloud = await besideOld(service({ DSN: value }));
+      expect(stepAt((await cloud.plan()).plan, 'web')).toMatchObject({
+        change: 'blocked',
+        diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'TEMPLATE_UNDEFINED' })]),
+      });
+    },
+  );
+});
+
+describe("a module's input from a secret result", () => {
+  async function withModule(input: object, given: string, value: string, live = 'false'): Promise<Cloud> {
+    const cloud = await openProject();
+    await makeOld(cloud, live);
+    cloud.declare([described, { step: 'app', use: './app.yaml', with: { given } }]);
+    const [inputs, workflow] = [{ given: input }, [service({ DSN: value })]];
+    cloud.writeText('app.yaml', yamlText({ apiVersion: 'infra/v1', metadata: { name: 'app' }, inputs, workflow }));
+    return cloud;
+  }
+  const [PLAIN, MARKED] = [`{{ ${VARIABLE} }}`, `{{ ${VARIABLE} | secret }}`];
+  const [WHOLE, CHOICE] = ['{{ workload.given }}', "{{ 'on' if workload.given else 'off' }}"];
+  const NONE = '{{ steps.old.resource.labels.host | default(none) }}';
+
+  it.each([
+    ['converts a secret input', { type: 'boolean', secret: true }, PLAIN, CHOICE, 'false', 'off'],
+    ['converts a marked result', { type: 'boolean' }, MARKED, CHOICE, 'false', 'off'],
+    ['stays a string in a variable', { type: 'integer', secret: true }, PLAIN, WHOLE, '5432', '5432'],
+    ['takes the default for null', { type: 'string', secret: true, default: SECOND }, NONE, WHOLE, FIRST, SECOND],
+  ])('%s', async (_, input, given, value, live, sent) => {
+    const cloud = await withModule(input, given, value, live);
+    expect(await leaksOfApply(cloud)).toEqual([]);
+    expect(await liveVariable(cloud)).toBe(sent);
+  });
+
+  it.each([
+    ['error', { type: 'boolean', secret: true }, PLAIN],
+    ['error', { type: 'boolean' }, MARKED],
+    ['warning', { type: 'string', secret: true, enum: ['a'] }, PLAIN],
+  ])('gives the %s of a mismatch with %j, without the value', async (severity, input, given) => {
+    const cloud = await withModule(input, given, CHOICE, FIRST);
+    const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
+    expect(stdout + stderr).toContain(`${severity}[INVALID_VALUE]`);
+    expect(leaksOf([FIRST], { stdout, stderr })).toEqual([]);
+  });
+});
+
 describe('a secret result of a describe step', () => {
   const MARKED = `{{ ${VARIABLE} | secret }}`;
   const setByHand = (cloud: Cloud, value: string) =>
@@ -278,14 +340,17 @@ describe('a secret result of a describe step', () => {
     expect(await changes(cloud)).toEqual([]);
   });
 
-  it("is sent again after another stack's write has changed it", async () => {
+  it.each([
+    ['describe', { name: TOPIC }, SEED],
+    ['list', { project: PROJECT }, '{{ steps.source.resource.topics[0].labels.seed | secret }}'],
+  ])("is sent again after another stack's write has changed what %s reads", async (verb, input, password) => {
     const cloud = await openProject();
     const applyOwner = (seed: string) => {
       cloud.declare([topic(seed)], { stack: 'owner' }, 'owner.yaml');
       return cloud.confirm('apply owner.yaml');
     };
     await applyOwner(FIRST);
-    cloud.declare([google('source', 'pubsub.topics.describe', { name: TOPIC }), instance, user(SEED)]);
+    cloud.declare([google('source', `pubsub.topics.${verb}`, input), instance, user(password)]);
     await cloud.applied();
     await applyOwner(SECOND);
     expect(await written(cloud)).toEqual(['user']);
@@ -381,15 +446,26 @@ describe('a value with results that is secret by its form', () => {
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('--api-key=');
   });
 
-  it('on Yandex, a variable is refused like the written-out one, without its password', async () => {
+  const UPSTREAM = `db://app:${PASSWORD}@{{ steps.account.resource.status }}`;
+  const TIMER = {
+    type: 'timer',
+    cron_expression: '0 3 * * ? *',
+    container_dependency: 'container',
+    service_account_dependency: 'account',
+  };
+
+  it.each([
+    ['a variable', { environment: { UPSTREAM } }, {}],
+    ["a trigger's payload", {}, { payload: UPSTREAM }],
+  ])('on Yandex, %s is refused like the written-out one, without its password', async (_, ofContainer, ofTimer) => {
     const cloud = await openYcWithKnobs();
-    const environment = { UPSTREAM: `db://app:${PASSWORD}@{{ steps.account.resource.created_at }}` };
     declareServices(cloud, {
       account: ['iam.service_account', { name: 'app' }],
-      container: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1', environment }],
+      container: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1', ...ofContainer }],
+      timer: ['serverless.trigger', { name: 'nightly', ...TIMER, ...ofTimer }],
     });
-    const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
-    expect(stdout + stderr).toContain('SECRET_MISPLACED');
+    const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--format', 'json']);
     expect(leaksOf([PASSWORD], { stdout, stderr, ...filesBelow(`${cloud.folder}/.infra`) })).toEqual([]);
+    expect(stdout + stderr).toContain('SECRET_MISPLACED');
   });
 });

@@ -2,7 +2,7 @@ import { rewordPublicParts, rewordSecretSafe, sentence } from '../../../core/com
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
-import { mapLeaves, scalarTextsIn } from '../../../core/value-paths.ts';
+import { type Keys, mapLeaves, scalarTextsIn } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../write-records.ts';
@@ -24,11 +24,16 @@ export class OpenSecrets {
     this.#texts = [...values.values(), ...payloads].flatMap(scalarTextsIn);
   }
 
-  /** Declared values with each secret back in its place. Use the result for requests alone. */
-  fill(declared: JsonObject): JsonObject {
-    return objectOf(
-      mapLeaves(declared, (leaf, keys) => (isHidden(leaf) ? (this.#values.get(keys.join('.')) ?? leaf) : leaf)),
-    );
+  /**
+   * Declared values with each secret back in its place. Use the result for requests alone. A number or a boolean
+   * becomes a string where the field `takesString`.
+   */
+  fill(declared: JsonObject, takesString: (keys: Keys) => boolean = () => true): JsonObject {
+    const filled = (keys: Keys) => {
+      const value = this.#values.get(keys.join('.'));
+      return (typeof value === 'number' || typeof value === 'boolean') && takesString(keys) ? String(value) : value;
+    };
+    return objectOf(mapLeaves(declared, (leaf, keys) => (isHidden(leaf) ? (filled(keys) ?? leaf) : leaf)));
   }
 
   /** Google's refusals may quote a secret, a part of it, or a live value that the request `carried`. */

@@ -35,7 +35,7 @@ import {
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { canRestore, withProjectNumber } from '../read/observe.ts';
-import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
+import { carriedTexts, fieldsAlong, liveSecrets } from '../secrets/live-secrets.ts';
 import {
   alreadyThere,
   cameAsDeclared,
@@ -108,7 +108,8 @@ class Writer {
       afterWait: (live) => this.#reader.afterWait(live),
       isLeftBehind: async () => (await this.#reader.read()).kind === 'found',
     });
-    this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired)));
+    const takesString = (keys: Keys) => fieldsAlong(resource.schema, keys).at(-1)?.type === 'text';
+    this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired), takesString));
   }
 
   async apply(): Promise<WriteResult> {
