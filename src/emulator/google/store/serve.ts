@@ -39,6 +39,8 @@ export function serviceOfPath({ root, name, verb }: ResourcePath): string | unde
   if (verb === 'generateServiceIdentity') return 'serviceusage';
   const collection =
     name.replace(/^((projects|folders|organizations|billingAccounts|locations)\/[^/]+\/)*/, '').split('/')[0] ?? '';
+  // Without a host, a project is Resource Manager's, and not Firebase's.
+  if (collection === 'projects') return verb === 'addFirebase' ? 'firebase' : undefined;
   return Object.keys(HOSTS).find(
     (service) => service !== 'compute' && Object.hasOwn(HOSTS[service]?.collections ?? {}, collection),
   );
