@@ -38,6 +38,7 @@ interface Unsent {
  * of its own: its resource is gone, or a step turns out to declare that resource (`heirOf`).
  */
 const REASONS: readonly { holds(unsent: Unsent): boolean; says(unsent: Unsent): string }[] = [
+  { holds: ({ run }) => isOnlyRecorded(run), says: () => 'the edit is only recorded, as the plan has warned' },
   { holds: wasWrittenByOtherStack, says: () => "another stack's step has made the change" },
   { holds: hasArrived, says: () => 'the request of an interrupted run has arrived' },
   {
@@ -77,7 +78,7 @@ const REASONS: readonly { holds(unsent: Unsent): boolean; says(unsent: Unsent): 
  * or if no reason explains why it has not.
  */
 export function whyNeedless(execution: Execution, run: StepRun, now: StepRun): readonly Diagnostic[] | null {
-  if (now.change !== 'none') return null;
+  if (now.change !== 'none' && !isOnlyRecorded(run)) return null;
   // The outcome `absent` says it all.
   if (run.kind === 'delete') return [];
   if (now.live === null) return null;
@@ -104,6 +105,11 @@ export function heirOf({ namedLate }: Execution, run: StepRun): StepRun | undefi
 /** Whether the step was planned for a new resource, as a machine that its group must add again, but the old one stayed. */
 export function wasPlannedForReplacement({ dependencies }: StepRun): boolean {
   return dependencies.some((other) => other.change === 'replace' && other.endedAs('noop'));
+}
+
+/** Whether the plan has shown an update without any request, and has warned that the edit has no effect. */
+function isOnlyRecorded({ change, requests, diagnostics }: StepRun): boolean {
+  return change === 'update' && requests.length === 0 && diagnostics.some(({ code }) => code === 'EDIT_NOT_SENT');
 }
 
 function wasWrittenByOtherStack({ execution, run }: Unsent): boolean {
@@ -147,6 +153,8 @@ function everyField(unsent: Unsent, isExplained: (unsent: Unsent, field: string)
 
 /** No read has a modifier, such as the sources of a password. So its value must equal the one that the plan compared. */
 function wasUnknown({ run, desired, resolved, before, now }: Unsent, field: string): boolean {
+  // It was the live value that the plan did not know, because the cloud hides it from some callers.
+  if (before?.restrictedFields?.includes(field) === true) return true;
   if (isKnown(desired[field] ?? null)) return false;
   // The plan had no request for it, as for a password under `create_only`.
   if (run.requests.length === 0) return true;
