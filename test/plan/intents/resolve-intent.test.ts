@@ -212,23 +212,23 @@ test('an operation that ended in the meantime is settled by reading, nothing is 
   expect(house.log.facts).toMatchObject([{ digest: confirm }]);
 });
 
-test('an operation that ends during the refresh is closed and recorded by that run, which warns of its state', async () => {
+test('a lost create that shows during the refresh is closed and recorded by that run, which warns of its state', async () => {
   const house = new House();
   const playbook = playbookOf([box('first'), box('a', { title: 'T' }, { dependsOn: ['first'] })]);
   const confirm = digestOf(await house.plan(playbook));
-  house.cloud.mishap(boxUrn('a'), { kind: 'pending', operation: 'operations/1' });
+  house.cloud.mishap(boxUrn('a'), { kind: 'lose', applied: true });
   await house.applied(playbook, { confirm });
+  house.cloud.hidden.add('a');
   house.cloud.boxes.delete('first');
   reveal(house, { readiness: { kind: 'halted', reason: 'It is stopped.' } });
   const gate = house.cloud.hold(boxUrn('first'));
   const running = house.applied(playbook);
   await gate.reached;
-  house.cloud.finishOperation('operations/1');
-  house.clock.advance(6000);
+  house.cloud.hidden.delete('a');
   gate.open();
   const { outcome, diagnostics } = at(await running, 'a');
   expect(outcome).toBe('noop');
-  expect(codesOf(diagnostics)).toContain('OUT_OF_SERVICE');
+  expect(codesOf(diagnostics)).toEqual(expect.arrayContaining(['NO_WRITE_NEEDED', 'OUT_OF_SERVICE']));
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
   expect((await house.log.read('cloud')).model.owned.has(boxUrn('a'))).toBe(true);
   expect(hasChanges((await house.plan(playbook)).plan)).toBe(false);
@@ -256,7 +256,7 @@ test('a renaming write that was cut short is recorded under both names', async (
   expect(model.owned.get(fresh)?.origin).toBe('created');
 });
 
-test('a rename that ends during the refresh frees the old name, and is recorded for the run that sent it', async () => {
+test('a rename whose operation ends during the refresh is awaited, is not sent again, and frees the old name', async () => {
   const house = new House();
   const [old, fresh] = ['mem:store:shelf:organizations/1/old', 'mem:store:shelf:organizations/1/new'];
   const { id } = house.cloud.addShelf('organizations/1', 'new');
@@ -265,7 +265,7 @@ test('a rename that ends during the refresh frees the old name, and is recorded 
   const playbook = playbookOf([box('first'), shelf('new', { note: 'n' }, { dependsOn: ['first'] })]);
   house.cloud.mishap(fresh, { kind: 'pending', operation: 'operations/1' });
   await house.applied(playbook);
-  const sender = house.log.intents.at(-1)?.execution_id;
+  const intents = () => house.log.intents.filter(({ urn }) => urn === fresh);
   house.cloud.boxes.delete('first');
   const gate = house.cloud.hold(boxUrn('first'));
   const running = house.applied(playbook);
@@ -273,9 +273,9 @@ test('a rename that ends during the refresh frees the old name, and is recorded 
   house.cloud.finishOperation('operations/1');
   house.clock.advance(6000);
   gate.open();
-  expect(at(await running, 'new').outcome).toBe('noop');
+  expect(at(await running, 'new').outcome).toBe('changed');
   expect([...(await house.log.read('cloud')).model.owned.keys()].sort()).toEqual([boxUrn('first'), fresh]);
-  expect(house.log.facts.findLast(({ urn }) => urn === fresh)?.execution_id).toBe(sender);
+  expect([intents().length, (await house.log.read('cloud')).openIntents]).toEqual([1, []]);
 });
 
 test('a plan shows settlements and writes none', async () => {

@@ -116,7 +116,7 @@ test("a dataset's hint names an edit of its delete step, which then deletes it",
   const { file } = await cleanUp(cloud, [urn]);
   await addTable(cloud);
   expect(await hintsOf(cloud, 'plan clean-up.yaml')).toContain(
-    'Or write options: { deleteContents: true } in this step,',
+    'Or write options: { deleteContents: true } in this step to',
   );
   cloud.writeText('clean-up.yaml', `${file}      options: { deleteContents: true }\n`);
   await cloud.confirm('apply clean-up.yaml');

@@ -187,7 +187,7 @@ describe('a Cloud SQL instance', () => {
     const edit = await call(`PATCH sqladmin ${SQL}/main`, { settings: { tier: 'db-g1-small' } });
     expect(edit).toMatchObject(refused(400, 'other than activation policy'));
     await finish(`PATCH sqladmin ${SQL}/main`, { settings: { activationPolicy: 'ALWAYS' } });
-    expect(await call(`GET sqladmin ${SQL}/main/users`)).toEqual({ http: 200 });
+    expect(await call(`GET sqladmin ${SQL}/main/users`)).toMatchObject({ http: 200, items: [{ name: 'root' }] });
   });
 });
 
