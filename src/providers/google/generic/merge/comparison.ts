@@ -8,6 +8,7 @@ import { hideLike } from '../../../../core/secrets/secret-keys.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import { withoutKeyMarks } from '../../../../core/secrets/ssh-key-lists.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { topField } from '../../../../core/value-paths.ts';
 import { namedMark } from '../../../../core/values/redaction-marks.ts';
 import {
   canonicalJson,
@@ -39,7 +40,7 @@ import { type Copies, deployableSources } from '../read/copied-sources.ts';
 import { remarksOn } from '../read/live-warnings.ts';
 import { type Lookups, withLookups } from '../read/project-number-lookups.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
-import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
+import { type DeclaredSecrets, sourcedPaths } from '../secrets/declared-secrets.ts';
 import { concealer, fieldsDerivedFromSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
 import { type Decided, unreadFields } from '../write/edit.ts';
 import { canClear, changeability, findObstacles, unsendableEmpties } from '../write/in-place-changes.ts';
@@ -460,11 +461,15 @@ function keysBesideFields(
   // A new `revision` or source causes no update if there would be no request to send.
   const isIdle = () => hasIdleRevision(resource) && !isChanged(merged) && repairFields(resource, live).length === 0;
   const comparesRevision = REVISION in desired && applied !== undefined && !isWritten && !isIdle();
+  // A kind may send a secret beside its fields, as an object's content.
+  const hasIdleSources = () => isIdle() && sourcedPaths(resource).every((path) => topField(path) in fields);
   return {
     ...omit(displayObject(desired), Object.keys(fields)),
     ...omit(applied ?? {}, Object.keys(desired)),
     ...(comparesRevision && { [REVISION]: applied[REVISION] ?? null }),
-    ...(mergeHistory.sources !== undefined && !isWritten && !isIdle() && { [SOURCES]: sourcesOfLive(mergeHistory) }),
+    ...(mergeHistory.sources !== undefined &&
+      !isWritten &&
+      !hasIdleSources() && { [SOURCES]: sourcesOfLive(mergeHistory) }),
   };
 }
 
