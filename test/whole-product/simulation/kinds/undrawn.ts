@@ -50,6 +50,13 @@ export const UNDRAWN: readonly Kind[] = [
     ({ name }) => ({ config: `${PROJECT}/instanceConfigs/regional-${REGION}`, displayName: name, nodeCount: 1 }),
     { needs: ['spanner'] },
   ),
+  named(
+    'analyst',
+    'alloydb.clusters.users',
+    (names) => `${LOCATION}/clusters/${names.of('alloy')}`,
+    () => ({ userType: 'ALLOYDB_IAM_USER' }),
+    { needs: ['alloy'] },
+  ),
   named('tasks', 'cloudtasks.queues', LOCATION, nothing, {}),
   named(
     'attachment',
