@@ -18,10 +18,10 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'firestore.databases.collectionGroups.fields indexConfig.indexes.fields same',
   ],
   'A mirroring rule denies nothing.': ['compute.firewallPolicies packetMirroringRules.action dangers'],
-  "Only a template is known to return a disk's size in either of two fields.": each(
-    [GROUP_DISKS, 'compute.instances disks'],
-    ['diskSizeGb same', 'initializeParams.diskSizeGb same'],
-  ),
+  "Only a template is known to return a disk's size in either of two fields.": [
+    ...within(GROUP_DISKS, ['diskSizeGb same', 'initializeParams.diskSizeGb same']),
+    'compute.instances disks.diskSizeGb same',
+  ],
   'These write-only values describe a future disk. Google resolves and adds nothing in them, and no edit reaches a disk.':
     each(
       [GROUP_DISKS, 'compute.instances disks', 'compute.instanceTemplates properties.disks'],
