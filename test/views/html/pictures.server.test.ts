@@ -221,7 +221,8 @@ describe('the page of 200 orphans', () => {
 
     await page.getByRole('searchbox').fill('reader-6');
     expect(await ids(page)).toEqual(['topic-1', 'reader-6']);
-    expect(await page.getByRole('status').textContent()).toBe('2 of 200 shown');
+    // The further row is the instance's default user, which the page lists as left out.
+    expect(await page.getByRole('status').textContent()).toBe('2 of 201 shown');
   });
 });
 
