@@ -234,7 +234,7 @@ export class Oracle {
 
   /** For a plan of a whole stack that met no trouble. */
   judgePlan(plan: Command<Plan>): void {
-    judgeEdits(this.ledger, plan);
+    judgeEdits(this.ledger, plan, this.#witness.exchanges);
     judgeWarningsOfLoss(this.ledger, plan);
   }
 

@@ -4,6 +4,7 @@ import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSpoke } from '../kinds/roles.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
+import type { Exchange } from '../world/things.ts';
 import { judgeUndoOfAccepted, type OwnedStep } from './adoptions.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { asksForReplacement, judgeListedEdits } from './replacements.ts';
@@ -32,9 +33,16 @@ export function pendingStep(plan: Pick<Plan, 'steps'> | null): PlannedStep | und
 /** For a plan without targets, whose reads all succeeded. */
 export function judgeEdits(
   ledger: Ledger,
-  { argv, document, declared, deleteSteps, things, stack }: Command<Plan>,
+  { argv, document, declared, deleteSteps, things, stack, exchanges }: Command<Plan>,
+  history: readonly Exchange[],
 ): void {
   if (!document?.steps) return;
+  // An earlier run may have closed the intent of a lost delete, because its read lagged too.
+  const outlastsLostDelete = ({ resource_id: id }: PlannedStep) =>
+    id !== null &&
+    history.some(({ fate, request }) => fate === 'lost' && /delete/i.test(request) && request.includes(id)) &&
+    exchanges.some(({ answer }) => answer.includes(id)) &&
+    ledger.tally.excuse('planned steps', 'a read that lags behind an interrupted delete');
   const isByWords = (address: string) =>
     declared.some((one) => one.address === address && asksForReplacement(ledger, stack, one));
   const isAskedFor = ({ change, address }: PlannedStep) =>
@@ -58,7 +66,8 @@ export function judgeEdits(
       !isRestored &&
       step.change === 'none' &&
       !hasCode(step, ...NOT_AS_DECLARED) &&
-      !lagsBehindDelete(ledger, 'planned steps', step)
+      !lagsBehindDelete(ledger, 'planned steps', step) &&
+      !outlastsLostDelete(step)
     )
       throw new Breach(4, 'a missing resource is called as declared', one.address);
     for (const field of thing === undefined ? [] : one.kind.mutableFields) {
