@@ -175,9 +175,14 @@ export class Ledger {
     return [...this.#labels].filter(([, labels]) => labels.has(label)).map(([urn]) => urn);
   }
 
-  isStepOf(thing: Thing, { address, urn, resource_id, input }: PlannedStep, declared: readonly Declared[]): boolean {
-    // Before a rename is applied, a destroy has the new name's URN, and shows the live id and name.
-    if (thing.key.endsWith(`/${resource_id}`) && valueAt(input, 'displayName') === thing.name) return true;
+  isStepOf(
+    thing: Thing,
+    { address, urn, resource_id, input, diff }: PlannedStep,
+    declared: readonly Declared[],
+  ): boolean {
+    // Until a rename is applied, its update or a destroy has the new name's URN, and shows the live id and name.
+    const shownNames = [valueAt(input, 'displayName'), valueAt(diff, 'displayName.actual')];
+    if (thing.key.endsWith(`/${resource_id}`) && shownNames.includes(thing.name)) return true;
     const label = labelOf(thing);
     const namesIt = (one: Declared) => declaredLabel(one) === label || one.step['resource_id'] === thing.key;
     return this.mayName(urn, label) || declared.some((one) => one.address === address && namesIt(one));
