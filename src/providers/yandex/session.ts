@@ -128,6 +128,9 @@ function lookupOf(target: Target, shared: Reads): Lookup {
 
 async function findLive(target: Target, reads: Reads): Promise<Live | null> {
   const definition = kindOf(target.declaration.action.resourceType);
+  // Before an update, the plan has found the id. The write then reads in order, once the resource is idle.
+  if (target.readByPlan != null && target.purpose !== 'delete' && target.resourceId !== null)
+    reads.startDetails(definition, target.resourceId);
   const found = await new Search(reads, target).find();
   if (found === null) return null;
   if (found.status === 'DELETING' && target.purpose !== 'delete' && !found.isDeleted)

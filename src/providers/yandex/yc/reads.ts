@@ -179,7 +179,8 @@ export async function readOne(
 
 /** Reads a resource with the fields that only a further list has. */
 export async function readWhole(yc: Yc, definition: KindDefinition, value: string): Promise<Live> {
-  return await withDetails(yc, definition, await readOne(yc, definition, value));
+  const live = await readOne(yc, definition, value);
+  return (await readDetails(yc, definition, live.id))(live);
 }
 
 /**
@@ -189,10 +190,6 @@ export async function readWhole(yc: Yc, definition: KindDefinition, value: strin
 export async function readWritten(yc: Yc, definition: KindDefinition, value: string): Promise<Live> {
   const [live, addDetails] = await together([readOne(yc, definition, value), readDetails(yc, definition, value)]);
   return addDetails(live);
-}
-
-async function withDetails(yc: Yc, definition: KindDefinition, live: Live): Promise<Live> {
-  return (await readDetails(yc, definition, live.id))(live);
 }
 
 async function readDetails(
@@ -304,6 +301,7 @@ function folderReads(yc: Yc) {
   const ids = once((definition: KindDefinition) => once((value) => readOne(yc, definition, value)));
   const names = once((definition: KindDefinition) => once((value) => readOne(yc, definition, value, { by: 'name' })));
   const folder = once<ReturnType<typeof readFolder>, void>(() => readFolder(yc));
+  const details = once((definition: KindDefinition) => once((value) => readDetails(yc, definition, value)));
   const wholes = new Map<string, Promise<Live>>();
   const items = new Map<string, Promise<readonly Item[]>>();
   const list = once((definition: KindDefinition) => readList(yc, definition, folder));
@@ -320,9 +318,12 @@ function folderReads(yc: Yc) {
     yc,
     /** A listed resource with the fields that its list lacks. */
     whole: (definition: KindDefinition, live: Live) =>
-      remembered(wholes, `${live.kind} ${live.id}`, async () =>
-        withDetails(yc, definition, definition.requests.getFlags === undefined ? live : await ids(definition)(live.id)),
-      ),
+      remembered(wholes, `${live.kind} ${live.id}`, async () => {
+        const got = definition.requests.getFlags === undefined ? live : await ids(definition)(live.id);
+        return (await details(definition)(got.id))(got);
+      }),
+    /** Starts the read of the details that `whole` adds. An error of it shows only there. */
+    startDetails: (definition: KindDefinition, value: string) => void details(definition)(value).catch(() => undefined),
     items: (definition: ChildKind, parent: Parent) =>
       remembered(items, `${definition.kind} ${parent.id}`, () => withCurrent(definition, parent)),
     version: once<ReturnType<typeof readVersion>, void>(() => readVersion(yc)),
