@@ -50,18 +50,19 @@ export async function planAsConfirmed(
     const asReviewed = await plan(await startPlanning(ports, planning.prepared, beforeOffers));
     if (asReviewed.plan.digest === confirm) return asReviewed;
   }
-  const hasOlderResults = true;
   if (refersToUpdate(today, planning.prepared) && !isConfirmed(today)) {
     const prepared = await withOlderOutputs(ports, request, planning.prepared);
-    for (const state of beforeOffers === null ? [log] : [log, beforeOffers]) {
-      const asReleased = await plan({ ...(await startPlanning(ports, prepared, state)), hasOlderResults });
-      if (state === log ? isConfirmed(asReleased) : asReleased.plan.digest === confirm) return asReleased;
-    }
+    const planOn = async (state: LogState) =>
+      plan({ ...(await startPlanning(ports, prepared, state)), hasOlderResults: true });
+    const asReleased = await planOn(log);
+    if (isConfirmed(asReleased)) return asReleased;
+    const asReviewed = beforeOffers === null ? null : await planOn(beforeOffers);
+    if (asReviewed !== null && asReviewed.plan.digest === confirm) return asReviewed;
   }
   const withOlderReferences = await preparedAsReleased(ports, request, planning.prepared);
   const prepared = withOlderReferences ?? planning.prepared;
   if (withOlderReferences !== null) {
-    const asReleased = await plan({ ...(await startPlanning(ports, prepared, log)), hasOlderResults });
+    const asReleased = await plan({ ...(await startPlanning(ports, prepared, log)), hasOlderResults: true });
     if (asReleased.plan.digest === confirm) return asReleased;
   }
   const claims = [

@@ -64,9 +64,13 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   if (after !== null && fields.some((one) => isGuard(one) || isUnspecified(after, one))) return ANY_VALUE;
   if (!fields.some(isUnanswered)) return null;
   if (after === null) return LEFT_AS_IT_IS;
-  const isShownElsewhere = resource.rules.compare.same?.[fields.at(-1)?.path ?? ''];
-  if (isShownElsewhere?.(after, undefined, live, resource.fields, decided.input.numberOf) === true) return null;
+  if (isShownElsewhere(resource, decided, fields.at(-1)?.path ?? '', after)) return null;
   return decided.isRevised && revisedFields(resource).includes(top) ? null : UNANSWERED;
+}
+
+/** Whether another part of the live resource shows that a field which Google does not return has this value. */
+function isShownElsewhere({ rules, fields }: Resource, { input }: Decided, path: string, value: Json): boolean {
+  return rules.compare.same?.[path]?.(value, undefined, input.live, fields, input.numberOf) === true;
 }
 
 /** An option is also sent with a call around the update, such as a machine's stop. Only the kind's hook plans those. */
