@@ -9,6 +9,7 @@ export const CLOUD_KIND = completeKind(
     noun: 'cloud',
     plural: 'clouds',
     data: 'none',
+    roles: { read: 'auditor', prefixes: ['resource-manager'] },
     fields: [],
   },
   [],

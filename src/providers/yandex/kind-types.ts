@@ -5,7 +5,13 @@ import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import type { Undo } from '../../core/changes/reverts.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { FieldRule, InputProblem, PresentObservation, ResourceTraits } from '../../core/steps/action-spec.ts';
+import type {
+  Declaration,
+  FieldRule,
+  InputProblem,
+  PresentObservation,
+  ResourceTraits,
+} from '../../core/steps/action-spec.ts';
 import type { InputFile } from '../../core/steps/local-files.ts';
 import type { Readiness } from '../../core/steps/readiness.ts';
 import type { Succession } from '../../core/steps/replacement-conflicts.ts';
@@ -152,6 +158,7 @@ interface KindBasics {
    * - `protected`: the same, and the resource and its contents are protected by default.
    */
   readonly data: 'none' | 'lost' | 'protected';
+  readonly roles: Roles;
   /** Follows the noun in a plan, for a kind without a name. `{field}` stands for a value. */
   readonly subject?: string;
   /** The words before a verb of `yc`, if they are not those of its actions. */
@@ -229,6 +236,16 @@ export interface StayingEntries extends Partial<Pick<PresentObservation, 'pendin
   readonly desired: ValueObject;
   /** The values that the baseline gets in place of the live ones. */
   readonly baseline?: JsonObject;
+}
+
+/** A pipeline's roles follow from `read` and `write`. */
+interface Roles {
+  /** `auditor`, or the service's viewer if an auditor sees too little. The basic `viewer` would read every bucket. */
+  readonly read: string;
+  /** The role that this step's write takes beside `editor`, or null. */
+  readonly write?: (step: Declaration) => string | null;
+  /** The first words of its service's roles, such as `k8s`. A caution before a delete lists who has one of those. */
+  readonly prefixes: readonly string[];
 }
 
 /** A kind's rules by subject. Every key is optional. */

@@ -29,6 +29,7 @@ export const accessKey = defineChild(
     noun: 'static key',
     plural: 'static keys',
     data: 'none',
+    roles: { read: 'auditor', prefixes: ['iam'] },
     subject: 'of {service_account_id}',
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),

@@ -26,6 +26,7 @@ export const address = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'addresses',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['vpc'] },
   order: { inventory: 5, import: 4, delete: 2 },
   fields: [
     { ...ZONE, flag: (zone) => ['--external-ipv4', `zone=${zone}`] },

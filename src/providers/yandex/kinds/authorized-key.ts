@@ -36,6 +36,7 @@ export const authorizedKey = defineChild(
     noun: 'authorized key',
     plural: 'authorized keys',
     data: 'none',
+    roles: { read: 'auditor', prefixes: ['iam'] },
     subject: 'of {service_account_id}',
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),

@@ -34,6 +34,7 @@ export const certificate = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'certificates',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['certificate-manager'] },
   fields: [
     descriptionUpTo(1024),
     { input: setField(DOMAIN, { min: 1, max: 100 }), change: 'replace', flag: '--domains' },

@@ -34,6 +34,7 @@ export const disk = defineKind({
   plural: 'disks',
   // Released scripts prune disks, so they get no default protection.
   data: 'lost',
+  roles: { read: 'auditor', prefixes: ['compute'] },
   order: { inventory: 2, import: 5, delete: 2 },
   fields: [
     ZONE,

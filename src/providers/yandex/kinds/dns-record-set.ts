@@ -57,6 +57,7 @@ export const dnsRecordSet = defineChild(
     noun: 'record set',
     plural: 'record sets',
     data: 'none',
+    roles: { read: 'dns.viewer', prefixes: ['dns'] },
     fields: [
       reference('dns_zone', dnsZone, 'replace', { required: true }),
       {

@@ -32,6 +32,7 @@ export const dnsZone = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'DNS zones',
   data: 'none',
+  roles: { read: 'dns.viewer', prefixes: ['dns'] },
   fields: [
     DESCRIPTION,
     {

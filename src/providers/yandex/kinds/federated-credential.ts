@@ -30,6 +30,7 @@ export const federatedCredential = defineChild(
     plural: 'federated credentials',
     command: COMMAND,
     data: 'none',
+    roles: { read: 'iam.serviceAccounts.federatedCredentialViewer', prefixes: ['iam'] },
     subject: 'for {external_subject_id}',
     dangers: { external_subject_id: admitsSubject },
     fields: [

@@ -22,6 +22,7 @@ export const federation = defineKind({
   plural: 'federations',
   command: ['iam', 'workload-identity', 'oidc', 'federation'],
   data: 'none',
+  roles: { read: 'iam.serviceAccounts.federatedCredentialViewer', prefixes: ['iam'] },
   dangers: {
     issuer: trusts,
     jwks_url: trusts,

@@ -9,6 +9,7 @@ export const gateway = defineKind({
   noun: 'gateway',
   plural: 'gateways',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['vpc'] },
   fields: [DESCRIPTION],
   input: { hasWideLabels: true },
   row: z.object(base),

@@ -57,6 +57,7 @@ export const grant = defineChild(
     noun: 'grant',
     plural: 'grants',
     data: 'none',
+    roles: { read: 'auditor', prefixes: ['iam'], write: () => 'admin' },
     subject: 'of {role}',
     isGrant: true,
     fields: [

@@ -143,6 +143,7 @@ export const instance = defineKind({
   },
   plural: 'machines',
   data: 'lost',
+  roles: { read: 'auditor', prefixes: ['compute'] },
   isMachine: true,
   order: { inventory: 1, import: 6, delete: 1 },
   fields: [

@@ -19,6 +19,7 @@ export const kmsKey = defineKind({
   dangers: { deletion_protection: protects(), rotation_period_hours: protects() },
   plural: 'KMS keys',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['kms'], write: ({ action }) => (action.kind === 'delete' ? 'admin' : null) },
   fields: [
     descriptionUpTo(1024),
     {

@@ -76,6 +76,7 @@ export const kubernetesCluster = defineKind({
   },
   plural: 'Kubernetes clusters',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['k8s'] },
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),

@@ -179,6 +179,7 @@ export const kubernetesNodeGroup = defineKind({
   },
   plural: 'node groups',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['k8s'] },
   scope: { through: 'cluster_id' },
   fields: [
     DESCRIPTION,

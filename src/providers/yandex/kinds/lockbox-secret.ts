@@ -13,6 +13,7 @@ export const lockboxSecret = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'secrets',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['lockbox'] },
   fields: [
     descriptionUpTo(1024),
     reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }),

@@ -71,6 +71,7 @@ export const lockboxVersion: KindDefinition = defineChild(
     noun: 'secret version',
     plural: 'secret versions',
     data: 'lost',
+    roles: { read: 'auditor', prefixes: ['lockbox'] },
     subject: 'of {lockbox_id}',
     fields: [
       reference('lockbox', lockboxSecret, 'replace', { required: true }),

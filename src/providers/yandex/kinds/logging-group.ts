@@ -21,6 +21,7 @@ export const loggingGroup = defineKind({
   noun: 'log group',
   plural: 'log groups',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['logging'] },
   dangers: { retention_period_hours: keepsFor },
   fields: [
     DESCRIPTION,

@@ -121,6 +121,7 @@ export const networkBalancer = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'network balancers',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['load-balancer'] },
   fields: [
     DESCRIPTION,
     {

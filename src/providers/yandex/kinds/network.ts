@@ -9,6 +9,7 @@ export const network = defineKind({
   noun: 'network',
   plural: 'networks',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['vpc'] },
   order: { inventory: 3, import: 1, delete: 3 },
   fields: [DESCRIPTION],
   naming: { rule: vpcName },

@@ -102,6 +102,7 @@ export const postgresqlCluster = defineKind({
   },
   plural: 'PostgreSQL clusters',
   data: 'protected',
+  roles: { read: 'managed-postgresql.viewer', prefixes: ['managed-postgresql', 'mdb'] },
   fields: [
     DESCRIPTION,
     { input: choiceField('environment', ['production', 'prestable']), change: 'replace', flag: '--environment' },

@@ -23,6 +23,7 @@ export const postgresqlDatabase = defineChild(
     noun: 'database',
     plural: 'databases',
     data: 'protected',
+    roles: { read: 'managed-postgresql.viewer', prefixes: ['managed-postgresql', 'mdb'] },
     fields: [
       reference('cluster', postgresqlCluster, 'replace', { required: true }),
       { input: textField('name', { required: true, isStatic: true, rule: databaseNameRule }), change: 'replace' },

@@ -24,6 +24,7 @@ export const postgresqlUser = defineChild(
     noun: 'database user',
     plural: 'database users',
     data: 'none',
+    roles: { read: 'managed-postgresql.viewer', prefixes: ['managed-postgresql', 'mdb'] },
     dangers: {
       permissions: allowsEach(),
       undeclared_permissions: allowsEach(),

@@ -15,6 +15,7 @@ export const registry = defineKind({
   noun: 'registry',
   plural: 'registries',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['cloud-registry'] },
   fields: [
     { ...descriptionUpTo(1024), updateFlag: '--new-description' },
     { input: choiceField('registry_kind', FORMATS, { required: true }), change: 'replace', flag: '--registry-kind' },

@@ -10,6 +10,7 @@ export const folder = defineKind({
   noun: 'folder',
   plural: 'folders',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['resource-manager'] },
   scope: 'cloud',
   fields: [DESCRIPTION],
   results: { outputs: ['cloud_id'], examples: (example) => ({ cloud_id: example.id }) },

@@ -33,6 +33,7 @@ export const routeTable = defineKind({
   noun: 'route table',
   plural: 'route tables',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['vpc'] },
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),

@@ -105,6 +105,7 @@ export const securityGroup = defineKind({
   dangers: { 'rules.cidr': OPEN_RULE, 'rules.cidrs': OPEN_RULE },
   plural: 'security groups',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['vpc'] },
   order: { inventory: 6, import: 3, delete: 2 },
   fields: [
     DESCRIPTION,

@@ -119,6 +119,7 @@ export const serverlessApiGateway: KindDefinition = defineKind({
   noun: 'API gateway',
   plural: 'API gateways',
   data: 'none',
+  roles: { read: 'api-gateway.viewer', prefixes: ['api-gateway'] },
   dangers: { ...LOG_DANGERS, ...DOMAIN_DANGERS },
   fields: [
     DESCRIPTION,

@@ -64,6 +64,7 @@ export const serverlessContainer = defineKind({
   noun: 'container',
   plural: 'containers',
   data: 'none',
+  roles: { read: 'serverless-containers.viewer', prefixes: ['serverless-containers'] },
   dangers: { ...LOG_DANGERS, service_account_id: runsAs },
   fields: [
     DESCRIPTION,

@@ -67,6 +67,7 @@ export const serverlessFunction = defineKind({
   noun: 'function',
   plural: 'functions',
   data: 'none',
+  roles: { read: 'functions.viewer', prefixes: ['functions'] },
   dangers: { ...LOG_DANGERS, service_account_id: runsAs },
   fields: [
     descriptionUpTo(600),

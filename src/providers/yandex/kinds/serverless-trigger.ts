@@ -157,6 +157,7 @@ export const serverlessTrigger = defineKind({
   noun: 'trigger',
   plural: 'triggers',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['functions'] },
   fields: FIELDS,
   naming: { rule: longName },
   input: { hasWideLabels: true, oneOf: [['function_id', 'container_id']], check },

@@ -12,6 +12,7 @@ export const serviceAccount = defineKind({
   noun: 'service account',
   plural: 'service accounts',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['iam'] },
   isAccount: true,
   fields: [
     DESCRIPTION,

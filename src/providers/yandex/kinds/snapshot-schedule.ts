@@ -47,6 +47,7 @@ export const snapshotSchedule: KindDefinition = defineKind({
   plural: 'snapshot schedules',
   // Its snapshots outlive it.
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['compute'] },
   dangers: {
     snapshot_count: deletesSnapshots,
     retention_period_hours: deletesSnapshots,

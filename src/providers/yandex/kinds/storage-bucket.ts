@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { creationMark } from '../../../core/steps/creation-mark.ts';
 import { opensWith, protects } from '../../kit/dangers.ts';
 import { defaultKey } from '../../kit/edit-effects.ts';
@@ -65,6 +66,7 @@ export const storageBucket = defineKind({
   },
   plural: 'buckets',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['storage'], write: writerRole },
   fields: [
     {
       input: choiceField('default_storage_class', ['STANDARD', 'COLD', 'ICE'], {
@@ -167,3 +169,11 @@ export const storageBucket = defineKind({
     };
   },
 });
+
+/** An editor does not decide who may use a bucket, and does not set its versioning. */
+function writerRole({ desired }: Declaration): string | null {
+  const access = ['acl', 'grants', 'policy', 'public_read', 'public_list', 'public_config_read'];
+  if (access.some((key) => desired[key])) return 'admin';
+  const { versioning = 'disabled' } = desired;
+  return versioning === 'disabled' ? null : 'storage.admin';
+}

@@ -44,6 +44,7 @@ export const subnet = defineKind({
   noun: 'subnet',
   plural: 'subnets',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['vpc'] },
   order: { inventory: 4, import: 2, delete: 2 },
   fields: [
     DESCRIPTION,

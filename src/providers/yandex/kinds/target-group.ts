@@ -25,6 +25,7 @@ export const targetGroup: KindDefinition = defineKind({
   noun: 'target group',
   plural: 'target groups',
   data: 'none',
+  roles: { read: 'auditor', prefixes: ['load-balancer'] },
   fields: [DESCRIPTION, { input: setField(TARGET, { min: 0, max: 254 }), change: 'in place' }],
   peers: { list: 'targets', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
   naming: { rule: longName },

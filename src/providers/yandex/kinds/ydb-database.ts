@@ -58,6 +58,7 @@ export const ydbDatabase = defineKind({
   noun: 'YDB database',
   plural: 'YDB databases',
   data: 'protected',
+  roles: { read: 'auditor', prefixes: ['ydb'] },
   dangers: { deletion_protection: protects(), throttling_rcu: refusesQueries, storage_size_gib: mayRefuseWrites },
   fields: [
     DESCRIPTION,

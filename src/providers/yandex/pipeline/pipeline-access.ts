@@ -15,31 +15,18 @@ import {
 import { groupBy } from '../../../core/graph.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { textAt } from '../../../core/values/value.ts';
-import { ACTIONS } from '../actions.ts';
+import { ACTIONS, ALL_KINDS } from '../actions.ts';
 import { writtenDependencies } from '../define-kind.ts';
 import { isId } from '../inputs/formats.ts';
 import { declaredItems } from '../inputs/machine-settings.ts';
-import { kmsKey } from '../kinds/kms-key.ts';
-import { storageBucket } from '../kinds/storage-bucket.ts';
 import { folderOfField } from '../read/related-folders.ts';
 
 const [AUDITOR, EDITOR, ADMIN, PAYLOAD_VIEWER] = ['auditor', 'editor', 'admin', 'lockbox.payloadViewer'];
 const STORAGE_ADMIN = 'storage.admin';
-
-/** The kinds of which an auditor sees too little. The basic `viewer` would also read every bucket's objects. */
-const VIEWERS: Readonly<Record<string, readonly string[]>> = {
-  'api-gateway.viewer': ['serverless_api_gateway'],
-  'dns.viewer': ['dns_zone', 'dns_record_set'],
-  'functions.viewer': ['serverless_function'],
-  'iam.serviceAccounts.federatedCredentialViewer': ['federated_credential', 'federation'],
-  'managed-postgresql.viewer': ['postgresql_cluster', 'postgresql_database', 'postgresql_user'],
-  'serverless-containers.viewer': ['serverless_container'],
-};
-
 const METADATA_VIEWER = 'compute.viewer';
 
 /** The nightly jobs also read the kinds that no step declares, and the machines' metadata. */
-const WATCHER_ROLES = [AUDITOR, METADATA_VIEWER, ...Object.keys(VIEWERS)];
+const WATCHER_ROLES = [AUDITOR, METADATA_VIEWER, ...ALL_KINDS.map(({ roles }) => roles.read).sort()];
 
 const MARKS: Readonly<Record<string, string>> = {
   [ADMIN]: 'can grant roles',
@@ -119,10 +106,10 @@ const isManaged = ({ step }: Need) => step.declaration.action.kind !== 'read';
 
 function needsOf(step: AccessStep, { steps }: PipelineEnvironment): readonly Need[] {
   const { declaration, mayWrite } = step;
-  const kind = kindOfStep(declaration)?.kind ?? '';
-  const reads = [AUDITOR, ...Object.keys(VIEWERS).filter((role) => VIEWERS[role]?.includes(kind))];
+  const roles = kindOfStep(declaration)?.roles;
+  const reads = [AUDITOR, roles?.read ?? AUDITOR];
   if (declaredItems(declaration.desired).length > 0) reads.push(METADATA_VIEWER);
-  const writes = mayWrite ? [EDITOR, ...adminRoles(declaration)] : [];
+  const writes = mayWrite ? [EDITOR, roles?.write?.(declaration) ?? EDITOR] : [];
   const payloads = mayWrite ? payloadFolders(declaration, steps) : [];
   return [
     { step, place: folderOfStep(declaration), reads: [AUDITOR], writes: [] },
@@ -146,21 +133,6 @@ function payloadFolders({ secrets }: Declaration, steps: readonly AccessStep[]):
   return steps
     .filter(({ declaration }) => refs.some(({ address }) => address === declaration.address))
     .map(({ declaration }) => folderOfField(declaration, 'lockbox_id'));
-}
-
-function adminRoles(declaration: Declaration): readonly string[] {
-  if (needsAdmin(declaration)) return [ADMIN];
-  const { versioning = 'disabled' } = declaration.desired;
-  return kindOfStep(declaration) === storageBucket && versioning !== 'disabled' ? [STORAGE_ADMIN] : [];
-}
-
-/** An editor assigns no role, deletes no key, and does not decide who may use a bucket. */
-function needsAdmin(declaration: Declaration): boolean {
-  const [definition, { action, desired }] = [kindOfStep(declaration), declaration];
-  if (definition === kmsKey) return action.kind === 'delete';
-  if (definition === storageBucket)
-    return ['acl', 'grants', 'policy', 'public_read', 'public_list', 'public_config_read'].some((key) => desired[key]);
-  return definition?.isGrant === true;
 }
 
 /** Null if the step's roles may be derived or proposed. */

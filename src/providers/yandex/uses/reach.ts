@@ -10,13 +10,6 @@ import { policiesOnFolder } from '../watching/uncovered-grants.ts';
 import type { Reads } from '../yc/reads.ts';
 import { ACTS_AS, grantsOn, subjectOf } from './further-users.ts';
 
-/** By service, the first words of its roles, where they are not its name. */
-const ROLE_PREFIXES: Readonly<Record<string, readonly string[]>> = {
-  cloudregistry: ['cloud-registry'],
-  kubernetes: ['k8s'],
-  postgresql: ['managed-postgresql', 'mdb'],
-};
-
 const BASIC_ROLES = ['admin', 'editor', 'viewer'];
 
 export async function findReach({ resourceType, resourceId }: Identified, reads: Reads): Promise<Reach> {
@@ -34,9 +27,9 @@ export async function findReach({ resourceType, resourceId }: Identified, reads:
   };
 }
 
-function reaches(role: string, { isAccount, service }: KindDefinition): boolean {
+function reaches(role: string, { isAccount, roles }: KindDefinition): boolean {
   if (isAccount) return ACTS_AS.test(role);
-  return BASIC_ROLES.includes(role) || (ROLE_PREFIXES[service] ?? [service]).some((one) => role.startsWith(`${one}.`));
+  return BASIC_ROLES.includes(role) || roles.prefixes.some((one) => role.startsWith(`${one}.`));
 }
 
 /** By subject. An account that the list lacks is shown by its id alone. */
