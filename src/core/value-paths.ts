@@ -17,7 +17,16 @@
 
 import { isCollection, type Rendered, type RenderedObject } from './secrets/secret.ts';
 import { Decimal } from './values/decimal.ts';
-import { isMap, type Json, type JsonObject, mapMembers, type Value, type ValueObject } from './values/value.ts';
+import {
+  isMap,
+  type Json,
+  type JsonObject,
+  listOf,
+  mapMembers,
+  objectOf,
+  type Value,
+  type ValueObject,
+} from './values/value.ts';
 
 /** The keys that lead to a nested member. A position in a list is a string too: `['containers', '0', 'image']`. */
 export type Keys = readonly string[];
@@ -165,6 +174,11 @@ export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | un
  */
 export function valueAt(value: Json | undefined, path: string): Json | undefined {
   return memberAt(value, path.split('.'));
+}
+
+/** The objects in the list at a dotted path. */
+export function objectsAt(value: Json | undefined, path: string): readonly JsonObject[] {
+  return listOf(valueAt(value, path)).map(objectOf);
 }
 
 /** One of the values that a dotted path leads to. */

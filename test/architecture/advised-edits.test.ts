@@ -21,7 +21,7 @@ const ADVICE = new RegExp(
 const OF_VALIDATION = [
   'providers/google/generic/input/parse.ts',
   'providers/google/generic/model/value-forms.ts',
-  'providers/google/services/refused-combinations.ts',
+  'providers/google/services/run/refused-combinations.ts',
   'providers/yandex/link/link.ts',
 ];
 /** It explains a failed command of `yc`, which has no step. */

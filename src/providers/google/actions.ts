@@ -9,7 +9,7 @@ import type { Successors } from './definition/replacement-conflicts.ts';
 import { GenericKinds } from './generic/definition.ts';
 import { type Refinement, refine } from './generic/model/kind-rules.ts';
 import type { ReferenceTable } from './generic/model/references.ts';
-import { type Losses, RuleBook, type ShortForms } from './generic/model/rule-book.ts';
+import { RuleBook } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
 import { planWordsFor } from './plan-words.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
@@ -22,9 +22,8 @@ interface ServiceFile {
   readonly kind?: Kind | Kind[];
   readonly refinement?: Refinement | Refinement[];
   readonly successors?: Successors;
-  readonly shortForms?: ShortForms;
+  readonly shortInReleases?: readonly string[];
   readonly references?: ReferenceTable;
-  readonly losses?: Losses;
 }
 
 // The bundler finds the files. The excluded ones load only when they are needed.
@@ -33,22 +32,21 @@ const FOLDER_FILES = Object.values(
   import.meta.glob(
     [
       './services/*/*.ts',
-      './services/short-forms.ts',
+      './services/short-in-releases.ts',
       './services/references.ts',
-      './services/unprotected-data.ts',
       '!**/terraform.ts',
       '!**/terraform-*.ts',
       '!**/preflight.ts',
       '!**/audit-names.ts',
       '!**/policies.ts',
       '!**/*prices.ts',
+      '!**/refused-combinations.ts',
+      '!**/value-catalogues.ts',
       '!**/failures.ts',
       '!**/propagation-delays.ts',
       '!**/*-write.ts',
     ],
-    {
-      eager: true,
-    },
+    { eager: true },
   ),
 ) as ServiceFile[];
 
@@ -70,9 +68,8 @@ const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ refinement }) => refinement ?? []),
   FILES.flatMap(({ service }) => service ?? []),
-  Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
+  FILES.flatMap(({ shortInReleases }) => shortInReleases ?? []),
   FILES.find(({ references }) => references)?.references,
-  FILES.find(({ losses }) => losses)?.losses,
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

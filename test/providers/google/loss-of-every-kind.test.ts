@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { deleteLosesData } from '../../../src/plan/dangers/lost-data.ts';
 import { GENERIC_KINDS, RESOURCES } from '../../../src/providers/google/actions.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { losses } from '../../../src/providers/google/services/unprotected-data.ts';
 import { WITHOUT_DATA } from './support/kinds-without-data.ts';
 import { KINDS_OF_RULED_APIS, namesIn } from './support/ruled-apis.ts';
 
@@ -34,7 +33,8 @@ test('the delete of each kind is a loss of data, or has a reason for being none'
 });
 
 test('each kind with unprotected data can be deleted, and has no protection', () => {
-  const wrong = Object.keys(losses).filter((type) => {
+  const losing = GENERIC_KINDS.refinements.flatMap(({ kind, loses }) => (loses ? kind : []));
+  const wrong = losing.filter((type) => {
     const { protectedByDefault, holdsData } = googleCatalogue.traitsOf(type);
     const isDataStore = holdsData || googleCatalogue.deletion.dataStateOf(type, RETAINING).holdsData;
     return protectedByDefault || isDataStore || !DELETABLE.some((kind) => kind === GENERIC_KINDS.named(type));

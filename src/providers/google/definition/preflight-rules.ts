@@ -50,6 +50,8 @@ export interface PreflightRules {
    * positions.
    */
   readonly otherMethods?: Readonly<Record<string, readonly { field: string; path: RegExp; permission: string }[]>>;
+  /** By kind: what a plan reads beside the resource, its policy, its contents and its users. */
+  readonly furtherReads?: Readonly<Record<string, readonly string[]>>;
   /** By kind: all of its permissions, where they don't follow from the method. */
   readonly ownNeeds?: Readonly<Record<string, (write: AskedWrite) => readonly OwnNeed[]>>;
   /** Whether the caller has the permission on a resource whose `testIamPermissions` gave no answer. */

@@ -2,6 +2,7 @@
 
 import { ALL_KINDS } from '../../../core/documents/inventory.ts';
 import { GENERIC_KINDS } from '../actions.ts';
+import { NO_RULES, type Refinement } from '../generic/model/kind-rules.ts';
 import { policyResource, splitFullName } from '../iam/requests.ts';
 import { projectUrn } from '../names.ts';
 import { idsIn, kindsOfPath } from '../tables/names.ts';
@@ -37,8 +38,14 @@ function kindsWithName(name: string, service: string | null): readonly string[] 
   const [collection] = kindsOfPath(words.map((word, index) => (index % 2 === 0 ? word : '*')).join('/'));
   if (service !== null) return [`${service}.${collection}`].filter((kind) => GENERIC_KINDS.named(kind) !== null);
   return GENERIC_KINDS.refinements
+    .filter(isLikely)
     .map(({ kind }) => kind)
     .filter((kind) => kind.replace(/^\w+\./, '') === collection && listsName(kind, name));
+}
+
+/** A kind of which we know only its loss or its short form is too rare to stand for a name without a service. */
+function isLikely({ kind, loses, shortForm, ...rules }: Refinement): boolean {
+  return Object.entries(rules).some(([key, value]) => value !== NO_RULES[key as keyof typeof rules]);
 }
 
 function listsName(kind: string, name: string): boolean {

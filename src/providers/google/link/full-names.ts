@@ -2,11 +2,10 @@
 
 import { textsIn, valueAt } from '../../../core/value-paths.ts';
 import { type JsonObject, once } from '../../../core/values/value.ts';
-import { GENERIC_KINDS } from '../actions.ts';
+import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { Field } from '../generic/model/field.ts';
 import { projectUrn } from '../names.ts';
-import { LIVE_ADDRESSES } from '../services/live-addresses.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import type { Known } from './runtime-needs.ts';
 
@@ -47,5 +46,5 @@ export const addressFields = once((resourceType): readonly string[] => {
 });
 
 export function addressesOf(kind: string, live: JsonObject): readonly string[] {
-  return textsIn(LIVE_ADDRESSES[kind]?.(live) ?? []).filter(Boolean);
+  return textsIn(RULE_BOOK.ofKind(kind).addresses?.(live) ?? []).filter(Boolean);
 }

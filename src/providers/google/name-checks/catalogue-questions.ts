@@ -6,11 +6,16 @@ import type { Keys } from '../../../core/value-paths.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { nearestDeclared } from '../../kit/nearest-declared.ts';
+import type { AskedValue, ValueCatalogue } from '../definition/value-catalogues.ts';
 import type { Answer, Reads } from '../read-kit/cached-reads.ts';
-import { type AskedValue, VALUE_CATALOGUES, type ValueCatalogue } from '../services/value-catalogues.ts';
 import { lastId } from '../tables/names.ts';
 import { ownNameOf } from './named-resources.ts';
 import { newValuesAt } from './new-values.ts';
+
+const FILES: { catalogue: ValueCatalogue | readonly ValueCatalogue[] }[] = Object.values(
+  import.meta.glob('../services/*/value-catalogues.ts', { eager: true }),
+);
+const VALUE_CATALOGUES = FILES.flatMap(({ catalogue }) => catalogue);
 
 interface Asked extends AskedValue {
   readonly step: NamingStep;

@@ -1,16 +1,20 @@
-// Runs a kind's rules of `services/refused-combinations.ts` on a step's write.
+// Runs a kind's refused combinations on a step's write.
 
 import type { NameFindings, NamingStep, UndeclaredReference } from '../../../core/steps/name-checks.ts';
 import { displayObject, type JsonObject, type ValueObject } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { RULE_BOOK } from '../actions.ts';
-import type { Neighbours } from '../definition/refused-combinations.ts';
+import type { Combinations, Neighbours } from '../definition/refused-combinations.ts';
 import { settableValues } from '../generic/merge/comparison.ts';
 import { referringValues } from '../generic/model/references.ts';
-import { COMBINATIONS } from '../services/refused-combinations.ts';
 import { ownerOf } from '../tables/names.ts';
 import type { DeclaredNames } from './declared-resources.ts';
 import { namesIn, ownNameOf } from './named-resources.ts';
+
+const FILES: { combinations: Combinations }[] = Object.values(
+  import.meta.glob('../services/*/refused-combinations.ts', { eager: true }),
+);
+const COMBINATIONS: Combinations = Object.assign({}, ...FILES.map((file) => file.combinations));
 
 /** An update is not warned of a clash that the live resource has too. */
 export function clashesOf(step: NamingStep, declared: DeclaredNames): NameFindings {

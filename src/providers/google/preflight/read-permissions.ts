@@ -1,4 +1,5 @@
 // The permissions with which a plan reads a step's resource. The table is large, so import this file lazily.
+
 import { lazily, textAt } from '../../../core/values/value.ts';
 import type { PlannedStep } from '../../preflight.ts';
 import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
@@ -6,10 +7,11 @@ import type { Resource } from '../generic/model/resource.ts';
 import TABLE from '../iam/permissions.json' with { type: 'json' };
 import { splitFullName } from '../iam/requests.ts';
 import { containerService } from '../names.ts';
-import { FURTHER_READS, READ_WITH } from '../services/pipeline-roles.ts';
+import { READ_WITH } from '../services/pipeline-roles.ts';
 import { collectionsIn, permissionFor } from './permission-names.ts';
 import { genericResource } from './places.ts';
 import { keyOf } from './roles.ts';
+import { preflightRulesOf } from './service-rules.ts';
 
 type Step = Pick<PlannedStep, 'declaration' | 'desired'>;
 
@@ -61,7 +63,8 @@ export function readsOf(step: Step): readonly string[] {
   const own = [mainRead(step) ?? [], resource === null ? kind.permissions.read : []].flat();
   const siblings = own.flatMap((one) => ['get', 'list', 'getIamPolicy'].map((verb) => one.replace(/\w+$/, verb)));
   const related = resource === null ? [] : relatedReads(kind.type, resource);
-  return [...own, ...siblings, ...related, ...(FURTHER_READS[kind.type] ?? [])].flatMap((one) => knownRead(one) ?? []);
+  const further = preflightRulesOf(kind.type).furtherReads?.[kind.type] ?? [];
+  return [...own, ...siblings, ...related, ...further].flatMap((one) => knownRead(one) ?? []);
 }
 
 /** A delete or a replacement lists the resource's contents and users. */

@@ -76,17 +76,6 @@ export const READ_WITH: Readonly<Record<string, string>> = {
   'storage.buckets.notificationConfigs': 'storage.buckets.get',
 };
 
-/** By kind: what a plan reads beside the resource, its policy, its contents and its users. */
-export const FURTHER_READS: Readonly<Record<string, readonly string[]>> = {
-  'cloudkms.keyRings.cryptoKeys': ['cloudkms.cryptoKeyVersions.get', 'cloudkms.cryptoKeyVersions.list'],
-  'compute.instances': ['compute.disks.get', 'compute.machineTypes.get'],
-  'compute.instanceTemplates': ['compute.machineTypes.get'],
-  'container.clusters': ['compute.machineTypes.get'],
-  'dns.managedZones': ['dns.resourceRecordSets.list'],
-  'run.jobs': ['run.executions.get'],
-  'sqladmin.instances': ['cloudsql.backupRuns.get'],
-};
-
 /** By service: the permissions to poll its operations. Some small roles lack them, such as `compute.publicIpAdmin`. */
 export const POLLED_WITH: Readonly<Record<string, readonly string[]>> = {
   compute: ['compute.globalOperations.get', 'compute.regionOperations.get', 'compute.zoneOperations.get'],

@@ -68,6 +68,9 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       instances: { deletion: { holdsData: true }, lock: { per: 'organizations' } },
       organizations: { deletion: { holdsData: true } },
       'instances.attachments': { lock: { per: 'organizations', with: 'instances' } },
+      'apis.keyvaluemaps': { loses: 'its entries' },
+      'environments.keyvaluemaps': { loses: 'its entries' },
+      keyvaluemaps: { loses: 'its entries' },
     },
     fields: { metaData: { outputOnly: true } },
   },
@@ -78,6 +81,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       'apis.deployments': { deletion: { refused: unlessForced('artifacts') } },
       'apis.versions': { deletion: { refused: unlessForced('artifacts', 'specs') } },
       'apis.versions.specs': { deletion: { refused: unlessForced('artifacts') } },
+      instances: { loses: 'its registry of APIs' },
     },
     successors: {
       instances: clashing({ reason: 'A project has one registry instance.', within: 'owner', losesData: true }),
@@ -88,6 +92,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     kinds: {
       apis: { deletion: { refused: unlessForced('versions') } },
       'apis.versions': { deletion: { refused: unlessForced('specs') } },
+      apiHubInstances: { loses: 'its catalogue of APIs' },
     },
     successors: {
       apiHubInstances: clashing({ reason: 'A project has one API hub instance.', within: 'owner', losesData: true }),
@@ -171,8 +176,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   ces: {
     kinds: {
       apps: {
+        loses: 'its conversations',
         dangers: { 'loggingSettings.conversationLoggingSettings.retentionWindow': expiresByDefault('31536000s') },
       },
+      'apps.assistantSessions': { loses: 'its history' },
+      'apps.conversations': { loses: 'its history' },
     },
     terraform: {
       parts: {
@@ -244,9 +252,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   contactcenterinsights: {
     product: 'Contact Center Insights',
     kinds: {
-      conversations: { dangers: { expireTime: expiresAfter, ttl: expiresAfter } },
+      conversations: { dangers: { expireTime: expiresAfter, ttl: expiresAfter }, loses: 'its transcript and analyses' },
       datasets: { dangers: { ttl: expiresAfter }, deletion: { holdsData: true } },
       settings: { dangers: { conversationTtl: expiresAfter } },
+      'authorizedViewSets.authorizedViews.conversations': { loses: 'its transcript and analyses' },
+      'datasets.conversations': { loses: 'its transcript and analyses' },
     },
   },
   containeranalysis: {
@@ -259,6 +269,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   dataflow: {
     product: 'Dataflow',
+    kinds: { snapshots: { loses: 'the data that it has saved' } },
     preflight: { alsoEnables: ['bigquery', 'compute', 'monitoring', 'pubsub'], needsBilling: true },
     fields: {
       'environment.serviceAccountEmail': pinned(DEFAULT_ACCOUNT),
@@ -282,6 +293,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
           ),
         },
       },
+      'repositories.workspaces': { loses: 'its uncommitted files' },
     },
   },
   datafusion: {
@@ -304,7 +316,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   datalabeling: {
     product: 'Data Labeling',
-    kinds: { datasets: { deletion: { holdsData: true } } },
+    kinds: { datasets: { deletion: { holdsData: true } }, 'datasets.annotatedDatasets': { loses: 'its annotations' } },
     successors: {
       evaluationJobs: clashing({ reason: 'A model version has one evaluation job.', same: ['modelVersion'] }),
     },
@@ -323,6 +335,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       dataScans: { deletion: { refused: unlessForced('jobs') } },
       dataProducts: { deletion: { refused: { contents: ['dataAssets'] } } },
       glossaries: { deletion: { refused: { contents: ['categories', 'terms'] } } },
+      entryGroups: { loses: 'its entries' },
     },
   },
   dialogflow: {
@@ -349,6 +362,10 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
           retentionWindowDays: expiresByDefault(365),
         },
       },
+      'agent.knowledgeBases': { loses: 'its documents' },
+      agents: { loses: 'its flows and conversations' },
+      'agents.conversations': { loses: 'its history' },
+      knowledgeBases: { loses: 'its documents' },
     },
   },
   documentai: {
@@ -363,13 +380,17 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       },
     },
     regionalHost: '*-documentai',
-    kinds: { schemas: { deletion: { refused: unlessForced('schemaVersions') } } },
+    kinds: {
+      schemas: { deletion: { refused: unlessForced('schemaVersions') } },
+      processors: { loses: 'its trained versions' },
+    },
   },
   drive: {
     product: 'Google Drive',
     kinds: {
       'files.permissions': { grants: { member: ['domain'] } },
-      'files.revisions': { dangers: { keepForever: keepsWith() } },
+      'files.revisions': { dangers: { keepForever: keepsWith() }, loses: 'its content' },
+      files: { loses: 'its content' },
     },
   },
   edgecontainer: { product: 'Distributed Cloud Edge', kinds: { clusters: { deletion: { holdsData: true } } } },
@@ -396,6 +417,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
   },
   gkehub: {
+    shortForm: { location: 'global' },
     terraform: {
       parts: {
         gke_hub_feature_membership: {
@@ -437,9 +459,14 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
         deletion: { holdsData: true },
       },
       'datasets.hl7V2Stores': { deletion: { holdsData: true } },
+      'datasets.dicomStores.dicomWeb.studies': { loses: 'its images' },
+      'datasets.dicomStores.dicomWeb.studies.series': { loses: 'its images' },
+      'datasets.dicomStores.dicomWeb.studies.series.instances': { loses: 'its content' },
+      'datasets.fhirStores.fhir': { loses: 'its content' },
     },
   },
   hypercomputecluster: { product: 'Cluster Director', kinds: { clusters: { deletion: { holdsData: true } } } },
+  ids: { shortForm: { location: 'zone' } },
   looker: {
     product: 'Looker',
     kinds: {
@@ -449,6 +476,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   lustre: {
     product: 'Managed Lustre',
+    shortForm: { location: 'zone' },
     kinds: { instances: { deletion: { holdsData: true } } },
     preflight: { needsBilling: true },
   },
@@ -470,6 +498,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       clusters: { deletion: { holdsData: true } },
       'clusters.topics': { deletion: { holdsData: true } },
       schemaRegistries: { deletion: { holdsData: true } },
+      'clusters.consumerGroups': { loses: 'its offsets' },
     },
   },
   memcache: {
@@ -499,11 +528,13 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     kinds: {
       importJobs: { deletion: { refused: unlessForced('importDataFiles') } },
       reportConfigs: { deletion: { refused: unlessForced('reports') } },
+      assets: { loses: 'the data that was collected about it' },
     },
   },
   modelarmor: { product: 'Model Armor', regionalHost: 'modelarmor.*.rep' },
   netapp: {
     product: 'NetApp',
+    shortForm: { mayBeZonal: true },
     kinds: {
       backupPolicies: {
         dangers: { dailyBackupLimit: KEEPS_SOME, weeklyBackupLimit: KEEPS_SOME, monthlyBackupLimit: KEEPS_SOME },
@@ -557,6 +588,14 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   networksecurity: {
     product: 'Network Security',
+    kinds: {
+      firewallEndpointAssociations: { shortForm: { location: 'zone' } },
+      firewallEndpoints: { shortForm: { location: 'zone' } },
+      interceptDeployments: { shortForm: { mayBeZonal: true } },
+      mirroringDeployments: { shortForm: { mayBeZonal: true } },
+      securityProfileGroups: { shortForm: { location: 'global' } },
+      securityProfiles: { shortForm: { location: 'global' } },
+    },
     fields: { policyProfile: pinned('REQUEST_AUTHZ'), billingProjectId: { created: VARIES } },
     successors: {
       dnsThreatDetectors: clashing({ reason: 'A project has one DNS threat detector.', within: 'owner' }),
@@ -569,6 +608,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   oracledatabase: {
     product: 'Oracle Database',
+    shortForm: { mayBeZonal: true },
     kinds: {
       autonomousDatabases: { deletion: { holdsData: true } },
       cloudExadataInfrastructures: { deletion: { holdsData: true } },
@@ -589,8 +629,13 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       }),
     },
   },
-  parallelstore: { product: 'Parallelstore', kinds: { instances: { deletion: { holdsData: true } } } },
+  parallelstore: {
+    product: 'Parallelstore',
+    kinds: { instances: { deletion: { holdsData: true } } },
+    shortForm: { location: 'zone' },
+  },
   parametermanager: {
+    shortForm: { location: 'global' },
     regionalHost: 'parametermanager.*.rep',
     terraform: {
       types: {
@@ -601,16 +646,23 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   pubsublite: {
     product: 'Pub/Sub Lite',
+    shortForm: { mayBeZonal: true },
     regionalHost: '*-pubsublite',
     kinds: {
       'admin.topics': {
+        loses: 'the messages that it retains',
         dangers: { 'retentionConfig.period': expiresAfter, 'retentionConfig.perPartitionBytes': shortens },
       },
+      'admin.subscriptions': { loses: 'its position in the topic' },
     },
   },
   securesourcemanager: {
     product: 'Secure Source Manager',
-    kinds: { instances: { deletion: { holdsData: true } }, repositories: { deletion: { holdsData: true } } },
+    kinds: {
+      instances: { deletion: { holdsData: true } },
+      repositories: { deletion: { holdsData: true } },
+      'repositories.issues': { loses: 'its comments' },
+    },
   },
   securitycenter: {
     product: 'Security Command Center',
@@ -662,7 +714,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   transcoder: { fields: { '**.segmentDuration': { absent: /^6(\.0)?s$/ } } },
   translate: {
     product: 'Cloud Translation',
-    kinds: { adaptiveMtDatasets: { deletion: { holdsData: true } }, datasets: { deletion: { holdsData: true } } },
+    kinds: {
+      adaptiveMtDatasets: { deletion: { holdsData: true } },
+      datasets: { deletion: { holdsData: true } },
+      'adaptiveMtDatasets.adaptiveMtFiles': { loses: 'its sentences' },
+    },
   },
   vectorsearch: {
     product: 'Vector Search',
@@ -672,7 +728,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'VMware Engine',
     kinds: {
       datastores: { deletion: { holdsData: true } },
-      privateClouds: { deletion: { holdsData: true } },
+      privateClouds: { deletion: { holdsData: true }, shortForm: { location: 'zone' } },
       'privateClouds.clusters': { deletion: { holdsData: true } },
     },
     successors: {
@@ -687,7 +743,9 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Workflows',
     fields: { serviceAccount: pinned(DEFAULT_ACCOUNT) },
     idForms: { workflows: lettersAnd('-_', 64) },
-    kinds: { workflows: { dangers: { serviceAccount: runsAs } } },
+    kinds: {
+      workflows: { dangers: { serviceAccount: runsAs }, loses: 'its executions, and cancels the running ones' },
+    },
     preflight: { runsAsAccount: true },
     terraform: { nameResult: { field: 'name' } },
   },

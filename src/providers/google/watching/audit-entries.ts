@@ -1,4 +1,5 @@
 import type { Author } from '../../../core/documents/authors-and-unmanaged.ts';
+import { objectsAt } from '../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { AuditEntry } from '../definition/audit-names.ts';
 import { normalizeMember } from '../iam/members.ts';
@@ -91,8 +92,7 @@ function usualNames({ method, name, payload }: AuditEntry): readonly string[] {
 function callerOf(info: JsonObject): Logged['caller'] {
   const plain = (subject: string) => subject.replace(/^(user|serviceAccount):(?=[^[]+@)/, '');
   const account = textAt(info, 'principalEmail') || plain(textAt(info, 'principalSubject'));
-  const impersonator = listOf(info['serviceAccountDelegationInfo'])
-    .map(objectOf)
+  const impersonator = objectsAt(info, 'serviceAccountDelegationInfo')
     .map(
       (one) => textAt(objectOf(one['firstPartyPrincipal']), 'principalEmail') || plain(textAt(one, 'principalSubject')),
     )

@@ -4,16 +4,19 @@ import { VARIANT_FIELDS } from '../../../core/documents/authors-and-unmanaged.ts
 import { objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { reportedLabels, summaryOf } from '../../kit/summary.ts';
 import type { FoundResource } from '../../watcher-port.ts';
+import { RULE_BOOK } from '../actions.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { withoutLiveSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { isContainer, policyResource, takesGrants } from '../iam/requests.ts';
 import { shownLabels } from '../inventory/generic-steps.ts';
 import { creationTimeIn } from '../read-kit/creation-time.ts';
-import { STATE, SUMMARIES } from '../services/summaries.ts';
 import { policyHoldersOf } from './list-unmanaged.ts';
 import type { Unmanaged } from './unmanaged.ts';
 import { usageOf } from './usage.ts';
+
+/** Every kind's summary ends in its state, unless that is the usual one. */
+const STATE = '{state:state}, {status:state}, {disabled:flag}';
 
 export function foundResource(found: Unmanaged): FoundResource {
   const { urn, name, kind, asset, live, isUnread, parts = [], summary = null, dangers } = found;
@@ -40,7 +43,7 @@ export function foundResource(found: Unmanaged): FoundResource {
     policies,
     parts: parts.map(foundResource),
     created_at: madeAt === undefined ? null : new Date(madeAt).toISOString(),
-    summary: live ? summaryOf(`${SUMMARIES[kind ?? ''] ?? ''}, ${STATE}`, live.body) : summary,
+    summary: live ? summaryOf(`${RULE_BOOK.ofKind(kind ?? '').summary ?? ''}, ${STATE}`, live.body) : summary,
     labels,
     dangers,
     isUnread,

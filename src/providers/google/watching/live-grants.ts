@@ -4,6 +4,7 @@ import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { Identified, Placed } from '../../../core/steps/action-spec.ts';
 import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
+import { objectsAt } from '../../../core/value-paths.ts';
 import { type JsonObject, listOf, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import { discovery } from '../../kit/reader-support.ts';
@@ -46,19 +47,17 @@ export async function surveyPolicy(target: Target, query: PolicyQuery, reads: Re
 
 /** An exemption hides what its member does, so the report names it. */
 function undeclaredAudits(resource: string, policy: JsonObject, { resources }: PolicyQuery) {
-  return listOf(policy['auditConfigs'])
-    .map(objectOf)
-    .flatMap((config) => {
-      const service = textAt(config, 'service');
-      if (resources.some(({ urn }) => urn.endsWith(`:${resource}/auditConfigs/${service}`))) return [];
-      const text = `${service} on ${resource}`;
-      const exempted = new Set(
-        listOf(config['auditLogConfigs']).flatMap((log) => listOf(objectOf(log)['exemptedMembers'])),
-      );
-      return exempted.size === 0
-        ? { kept: KEPT.audits, text }
-        : { kept: KEPT.exemptions, text: `${text} exempts ${[...exempted].join(', ')}` };
-    });
+  return objectsAt(policy, 'auditConfigs').flatMap((config) => {
+    const service = textAt(config, 'service');
+    if (resources.some(({ urn }) => urn.endsWith(`:${resource}/auditConfigs/${service}`))) return [];
+    const text = `${service} on ${resource}`;
+    const exempted = new Set(
+      listOf(config['auditLogConfigs']).flatMap((log) => listOf(objectOf(log)['exemptedMembers'])),
+    );
+    return exempted.size === 0
+      ? { kept: KEPT.audits, text }
+      : { kept: KEPT.exemptions, text: `${text} exempts ${[...exempted].join(', ')}` };
+  });
 }
 
 /** Throws ReadFailed if the policy is malformed. */

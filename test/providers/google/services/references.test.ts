@@ -70,7 +70,7 @@ it("a kind's rows are made once, when they are first read", () => {
     made += 1;
     return {};
   };
-  const rules = new RuleBook([], [], {}, { byKind: { used: rows, other: rows }, byFieldName: [] }).ofKind('used');
+  const rules = new RuleBook([], [], [], { byKind: { used: rows, other: rows }, byFieldName: [] }).ofKind('used');
   expect(made).toBe(0);
   expect(rules.references).toBe(rules.references);
   expect(made).toBe(1);

@@ -1,6 +1,6 @@
 /**
  * The kinds whose delete is a plain `deletion`, by reason and service. Judge a new one by Google's description: if it has
- * data that no playbook brings back, it belongs in `services/unprotected-data.ts`.
+ * data that no playbook brings back, its rules need `loses`.
  */
 export const WITHOUT_DATA: Readonly<Record<string, string>> = {
   'Its step has its whole content, as one record, file or value.': `
@@ -226,6 +226,7 @@ export const WITHOUT_DATA: Readonly<Record<string, string>> = {
     iap: brands.identityAwareProxyClients iap_tunnel.destGroups
     identitytoolkit: defaultSupportedIdpConfigs inboundSamlConfigs oauthIdpConfigs
       tenants.defaultSupportedIdpConfigs tenants.inboundSamlConfigs tenants.oauthIdpConfigs
+    ids: endpoints
     logging: buckets.links buckets.views exclusions logScopes savedQueries sinks
     managedidentities: peerings
     managedkafka: clusters.acls connectClusters.connectors schemaRegistries.config schemaRegistries.contexts.config

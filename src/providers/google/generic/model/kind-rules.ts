@@ -109,7 +109,7 @@ interface NamingRules {
   };
 }
 
-/** What a short step needs beyond the templates of its name. */
+/** What a short step needs beyond its name's templates. `location` and `mayBeZonal` also hold for the kinds inside. */
 export interface ShortFormRules {
   /** What the piece `location` is if the input has none. Default: the key `region`. */
   readonly location?: 'zone' | 'global';
@@ -119,7 +119,7 @@ export interface ShortFormRules {
   readonly locationOf?: (input: ValueObject) => 'region' | 'global' | undefined;
   /** A field that places the resource, and that a step with a short name must have. The key `region` gives `region`. */
   readonly placeField?: 'region' | 'location';
-  /** Releases took a short name with all its pieces in the input, and such a step keeps its meaning. */
+  /** From `services/short-in-releases.ts`: a short name with all its pieces in the input keeps its meaning. */
   readonly wasShort?: boolean;
   /** The field for the key `labels`. Default: `userLabels`, `resourceLabels` or `labels`. */
   readonly labels?: string;
@@ -557,6 +557,15 @@ export interface Rules {
   readonly noun?: string;
   /** How a plan names a resource of this kind, if none of the usual fields does. */
   readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs'>;
+  /** Its telling fields, for the line of an unmanaged resource: `{sizeGb} GB`. kit/summary.ts fills them in. */
+  readonly summary?: string;
+  /** The addresses at which others reach a live resource. */
+  readonly addresses?: (live: JsonObject) => Value;
+  /**
+   * Without `deletion.holdsData`: the data that a delete destroys, and that no playbook brings back. The words follow
+   * "Deleting it also deletes", and a plan shows the delete as `data-loss`. The fields may decide.
+   */
+  readonly loses?: string | { readonly words: string; readonly isIn: (fields: JsonObject) => boolean };
   /** An `input`, for docs/reference/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
@@ -590,6 +599,7 @@ export interface Rules {
 
   readonly naming: NamingRules;
   readonly input: InputRules;
+  readonly shortForm: ShortFormRules;
   readonly changes: ChangeRules;
   readonly compare: CompareRules;
   readonly lists: ListRules;
@@ -607,12 +617,8 @@ export interface Rules {
 
   /** The rules of the kind's API, from `describeService`. */
   readonly service: ServiceRules;
-  /** From `services/short-forms.ts`. */
-  readonly shortForm: ShortFormRules;
   /** From `services/references.ts`. */
   readonly references: References;
-  /** From `services/unprotected-data.ts`: the words for the data that a delete destroys. The fields may decide. */
-  readonly loses?: string | { readonly words: string; readonly isIn: (fields: JsonObject) => boolean } | undefined;
 }
 
 /** The rules of a kind that no file refines. */
@@ -644,7 +650,7 @@ export interface Refinement extends Rules {
 }
 
 /** A kind's rules as a person writes them: only the groups that it needs. */
-export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'references' | 'loses'>>;
+export type KindRules = Partial<Omit<Rules, 'service' | 'references'>>;
 
 /** A file in `services/` exports the result as `refinement`. */
 export function refine(kind: string, rules: KindRules): Refinement {

@@ -4,30 +4,24 @@ import { SpelledNames } from './reference-forms.ts';
 import type { ReferenceTable } from './references.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
 
-export type ShortForms = Readonly<Record<string, ShortFormRules>>;
-export type Losses = Readonly<Record<string, Rules['loses']>>;
-
 /** The indexes over the rules in `services/`. None of them reads an API table. */
 export class RuleBook {
   readonly refinements: readonly Refinement[];
   readonly services: readonly Service[];
   readonly spelledNames: SpelledNames;
-  readonly #shortForms: ShortForms;
+  readonly #shortInReleases: readonly string[];
   readonly #references: ReferenceTable['byKind'];
-  readonly #losses: Losses;
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
 
   constructor(
     refinements: readonly Refinement[],
     services: readonly Service[],
-    shortForms: ShortForms = {},
+    shortInReleases: readonly string[] = [],
     references: ReferenceTable = { byKind: {}, byFieldName: [] },
-    losses: Losses = {},
   ) {
-    this.#losses = losses;
     this.#references = references.byKind;
-    this.#shortForms = shortForms;
+    this.#shortInReleases = shortInReleases;
     this.refinements = refinements;
     this.services = services;
     this.spelledNames = new SpelledNames(
@@ -45,7 +39,6 @@ export class RuleBook {
       ...(this.#byKind.get(kind) ?? NO_RULES),
       service: this.ofService(kind.replace(/\..*/, '')),
       shortForm: this.#shortFormOf(kind),
-      loses: this.#losses[kind],
       get references() {
         return references();
       },
@@ -53,11 +46,13 @@ export class RuleBook {
   });
 
   #shortFormOf(kind: string): ShortFormRules {
-    const outer = kind.includes('.') ? this.#shortFormOf(kind.replace(/\.[^.]*$/, '')) : {};
+    if (!kind.includes('.')) return this.ofService(kind).shortForm ?? {};
+    const outer = this.#shortFormOf(kind.replace(/\.[^.]*$/, ''));
     return {
       ...(outer.location && { location: outer.location }),
       ...(outer.mayBeZonal && { mayBeZonal: true }),
-      ...this.#shortForms[kind],
+      ...this.#byKind.get(kind)?.shortForm,
+      ...(this.#shortInReleases.includes(kind) && { wasShort: true }),
     };
   }
 

@@ -57,6 +57,8 @@ export interface ServiceRules {
   readonly idForms?: Readonly<Record<string, IdForm>>;
   /** The forms of its fields at any depth, by a field's name or by `<object>.<member>`. Another form gets a warning. */
   readonly valueForms?: Readonly<Record<string, ValueForm>>;
+  /** As in a kind's `shortForm`, for all its kinds. */
+  readonly shortForm?: { readonly location?: 'zone' | 'global'; readonly mayBeZonal?: true };
   /** Its own locations that look like a slip in a region's name. */
   readonly otherPlaces?: readonly string[];
   /** The ways in which fields of any kind refer to its resources, other than by their names. */

@@ -28,6 +28,7 @@ const GOES_WITH_CLUSTER = {
 };
 
 const cluster = refine('alloydb.clusters', {
+  summary: '{databaseVersion}',
   coversMethods: { createsecondary: 'google.alloydb.clusters' },
   requests: { complete: { create: secondaryIf(({ secondaryConfig }) => secondaryConfig != null) } },
   changes: {
@@ -88,6 +89,8 @@ function mainInstanceFor(...types: readonly string[]) {
 }
 
 const instance = refine('alloydb.clusters.instances', {
+  summary: '{instanceType}, {machineConfig.cpuCount} vCPUs',
+  addresses: (live) => [textAt(live, 'ipAddress'), textAt(live, 'publicIpAddress')],
   coversMethods: { createsecondary: 'google.alloydb.clusters.instances' },
   requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },

@@ -4,6 +4,7 @@ import { allowsOnly } from '../../../kit/access-widening.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('apikeys.keys', {
+  shortForm: { location: 'global' },
   import: { locations: ['global'] },
   dangers: {
     'restrictions.apiTargets': allowsOnly(selectsNoMore),

@@ -1,3 +1,4 @@
+import { textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import { maskingMembersOf } from '../../generic/model/common-rules.ts';
@@ -26,6 +27,12 @@ const CREDENTIALS = 'remoteRepositoryConfig.upstreamCredentials';
 export const refinement = [
   refine('artifactregistry.repositories', {
     noun: 'artifact repository',
+    summary: '{format}, {sizeBytes:gb} GB',
+    // A repository with the name of a Container Registry host serves that host's images.
+    addresses: (live) => {
+      const [, project, host] = /^projects\/([^/]+)\/.*\/((?:\w+\.)?gcr\.io)$/.exec(textAt(live, 'name')) ?? [];
+      return host ? `${host}/${project}` : '';
+    },
     example: { project: 'acme-ci', location: 'europe', name: 'images', format: 'DOCKER' },
     requests: { complete: { update: maskingMembersOf(CREDENTIALS) } },
     changes: {
@@ -51,4 +58,6 @@ export const refinement = [
     replacement: { contents: ['packages'], needs: ['format'] },
   }),
   refine('artifactregistry.repositories.packages', { deletion: { holdsData: true } }),
+  refine('artifactregistry.repositories.files', { loses: 'its content' }),
+  refine('artifactregistry.repositories.packages.versions', { loses: 'its files' }),
 ];

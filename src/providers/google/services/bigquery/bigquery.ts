@@ -50,6 +50,9 @@ export const service = describeService('bigquery', {
 const MEMBER_KEYS = ['iamMember', 'userByEmail', 'groupByEmail', 'specialGroup', 'domain'];
 
 const dataset = refine('bigquery.datasets', {
+  summary: '{location}',
+  shortForm: { placeField: 'location' },
+  addresses: (live) => textAt(live, 'id').replace(/:(?=\w+$)/, '.'),
   changes: { knownInDepth: true, fixed: ['location', 'externalDatasetReference'] },
   compare: {
     // An entry names one grantee, so it must not inherit the grantee of the entry that it replaces.
@@ -176,6 +179,7 @@ function partitionColumns(table: JsonObject): SharedLists | undefined {
 }
 
 const table = refine('bigquery.datasets.tables', {
+  summary: '{type}, {numBytes:gb} GB',
   create: {
     refusal: (fields) => whyColumnsAreRefused(fields) ?? whyReplicaIsRefused(fields),
     setsLater: setAfterViewCreate,

@@ -1,5 +1,6 @@
 // What a request for a table or a view may carry.
 
+import { objectsAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
@@ -34,11 +35,7 @@ const isTagged = ({ policyTags }: JsonObject) => listOf(objectOf(policyTags)['na
 /** BigQuery keeps a column's policy tags if an update leaves them out. Only an empty list removes them. */
 function withTagsRemoved(record: JsonObject, live: JsonObject): JsonObject {
   if (!Array.isArray(record['fields'])) return record;
-  const liveColumns = new Map(
-    listOf(live['fields'])
-      .map(objectOf)
-      .map((column) => [nameOf(column), column]),
-  );
+  const liveColumns = new Map(objectsAt(live, 'fields').map((column) => [nameOf(column), column]));
   const fields = listOf(record['fields']).map((element) => {
     const column = objectOf(element);
     const before = liveColumns.get(nameOf(column));

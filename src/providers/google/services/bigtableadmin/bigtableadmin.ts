@@ -62,6 +62,7 @@ export const refinement = [
   }),
   refine('bigtableadmin.instances.appProfiles', { requests: { complete: { update: withoutFormerChoices } } }),
   refine('bigtableadmin.instances.clusters', {
+    summary: 'node count {serveNodes}, {defaultStorageType}',
     deletion: { holdsData: true, refused: { contents: ['backups'] } },
     fields: {
       serveNodes: {

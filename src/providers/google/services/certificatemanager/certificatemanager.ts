@@ -2,6 +2,7 @@ import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts
 
 export const service = describeService('certificatemanager', {
   product: 'Certificate Manager',
+  shortForm: { location: 'global' },
   wholeLists: {
     version: 'v1',
     page: PAGE_SIZE,

@@ -56,6 +56,7 @@ const CPU: Derivation = {
 };
 
 export const refinement = refine('cloudfunctions.functions', {
+  summary: '{buildConfig.runtime}',
   changes: {
     knownInDepth: true,
     uncertain: within('eventTrigger', ['eventType', 'triggerRegion']),

@@ -33,6 +33,7 @@ const withoutOwner: Completion = (request) => ({
 });
 
 export const refinement = refine('cloudidentity.groups', {
+  shortForm: { labelTest: () => (key) => key.includes('/') },
   example: {
     parent: 'customers/C01234567',
     groupKey: { id: 'admins@acme.example' },

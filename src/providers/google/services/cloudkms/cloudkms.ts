@@ -26,6 +26,7 @@ const ring = refine('cloudkms.keyRings', {
 });
 
 const key = refine('cloudkms.keyRings.cryptoKeys', {
+  summary: '{purpose}, {primary.state:state}',
   coversMethods: { updatePrimaryVersion: 'google.cloudkms.keyRings.cryptoKeys' },
   example: { project: 'acme-logs', location: 'europe', key_ring: 'main', name: 'audit', purpose: 'ENCRYPT_DECRYPT' },
   naming: { aliases: { keyRing: ['key_ring'] } },

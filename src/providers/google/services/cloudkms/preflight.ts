@@ -1,3 +1,9 @@
 import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
-export const preflight: PreflightRules = { enabledIn: 'both projects', billsResources: true };
+export const preflight: PreflightRules = {
+  enabledIn: 'both projects',
+  billsResources: true,
+  furtherReads: {
+    'cloudkms.keyRings.cryptoKeys': ['cloudkms.cryptoKeyVersions.get', 'cloudkms.cryptoKeyVersions.list'],
+  },
+};

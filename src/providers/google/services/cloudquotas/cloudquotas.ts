@@ -3,7 +3,7 @@ import { refine, type WaitingRule } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
-export const service = describeService('cloudquotas', { product: 'Cloud Quotas' });
+export const service = describeService('cloudquotas', { product: 'Cloud Quotas', shortForm: { location: 'global' } });
 
 const OF_THE_REQUEST = ['service', 'quotaId', 'dimensions', 'contactEmail', 'justification'];
 

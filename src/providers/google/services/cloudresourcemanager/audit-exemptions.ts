@@ -3,6 +3,7 @@
 
 import type { FindUndeclared } from '../../../../core/changes/baseline.ts';
 import type { Undo } from '../../../../core/changes/reverts.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listAt, mapAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { undeclaredAmong } from '../../../kit/build-change.ts';
 import type { DangerRule } from '../../../kit/dangers.ts';
@@ -37,10 +38,6 @@ export function exemptionsIn(policy: JsonObject): readonly Exemption[] {
       })),
     ),
   );
-}
-
-function objectsAt(holder: JsonObject, key: string): readonly JsonObject[] {
-  return listAt(holder, key).map(objectOf);
 }
 
 /** Whether an exemption in the configuration of `other` takes effect on logs that the one of `service` turns on. */

@@ -73,6 +73,7 @@ const whileSmall = (value: Json) =>
   );
 
 export const refinement = refine('composer.environments', {
+  summary: '{config.softwareConfig.imageVersion}',
   changes: {
     knownInDepth: true,
     fixed: [

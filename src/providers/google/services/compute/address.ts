@@ -4,6 +4,7 @@ import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { COMPUTE_LINKS } from './resource-users.ts';
 
 export const refinement = refine('compute.addresses', {
+  summary: '{address}, {addressType:state}',
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },
   requests: {
     additions: { networkTier: null },

@@ -93,6 +93,7 @@ export const refinement = [
     fields: { port: { absent: 80 }, requestPath: { absent: '/' }, 'checkIntervalSec timeoutSec': { absent: 5 } },
   }),
   refine('compute.images', {
+    summary: '{diskSizeGb} GB, family {family}',
     health: { states: { PENDING: 'in_progress' } },
     deletion: { holdsData: true },
     copies: copiesObjectsOnce('rawDisk.source'),
@@ -109,7 +110,10 @@ export const refinement = [
   }),
   refine('compute.snapshotGroups', { deletion: { holdsData: true } }),
   refine('compute.snapshotRecycleBinPolicy', { dangers: { rules: keepsDeletedSnapshots } }),
-  refine('compute.snapshots', { deletion: { holdsData: true } }),
+  refine('compute.snapshots', {
+    deletion: { holdsData: true },
+    summary: '{diskSizeGb} GB, {storageBytes:gb} GB stored, of {sourceDisk:id}',
+  }),
   refine('compute.storagePools', { deletion: { holdsData: true } }),
   refine('compute.futureReservations', {
     fields: {
@@ -146,4 +150,5 @@ export const refinement = [
     fields: { instances: { moved: { by: 'a managed group', onlyIn: ALWAYS } } },
   }),
   refine('compute.vpnGateways', { deletion: { refused: { users: usersAmong(['vpnTunnels']) } } }),
+  refine('compute.recoverableSnapshots', { loses: 'the data that it has saved' }),
 ];

@@ -16,6 +16,7 @@ const ofFamily: Same = (declared, live) => {
 };
 
 export const refinement = refine('compute.disks', {
+  summary: '{sizeGb} GB {type:id}',
   coversMethods: { createSnapshot: 'google.compute.snapshots', bulkSetLabels: 'labels' },
   example: { project: 'acme-web', zone: 'europe-west1-b', name: 'data', sizeGb: 100 },
   changes: {

@@ -85,6 +85,7 @@ const GAINS_TARGETS = wideningOfWhole((had, has) => {
 
 export const refinement = refine('compute.firewalls', {
   noun: 'firewall rule',
+  summary: '{direction:state}, network {network:id}',
   example: {
     project: 'acme-net',
     name: 'ssh-from-iap',

@@ -9,6 +9,7 @@ import { projectOf, relativeName } from '../../tables/names.ts';
 const PRIVATE_SERVICE_CONNECT = /\/serviceAttachments\/|^(all-apis|vpc-sc)$/;
 
 export const refinement = refine('compute.forwardingRules', {
+  summary: '{IPAddress:id}, {IPProtocol} {portRange}',
   example: {
     project: 'acme-web',
     name: 'https',

@@ -19,6 +19,7 @@ import { lastId } from '../../tables/names.ts';
 import { usersAmong } from './resource-users.ts';
 
 const instanceGroup = refine('compute.instanceGroups', {
+  summary: 'size {size}',
   changes: { knownInDepth: true },
   lists: { sets: ['instances'] },
   deletion: { refused: { users: usersAmong(['backendServices']) } },

@@ -50,6 +50,7 @@ const PORTS = Object.entries(DEFAULT_PORTS).map(([protocol, port]): [string, Der
 ]);
 
 const healthCheck = refine('compute.healthChecks', {
+  summary: '{type}',
   requests: {
     additions: { type: (live) => live && 'which the new block needs' },
     complete: { create: withCheckType, update: withCheckType },
@@ -67,6 +68,7 @@ const healthCheck = refine('compute.healthChecks', {
 const limits = (...names: string[]) => names.map((name) => `backends.max${name}`);
 
 const backendService = refine('compute.backendServices', {
+  summary: '{protocol}, {loadBalancingScheme}',
   create: {
     refusal: (service, name) => whyTtlIsRefused(service) ?? whyLimitIsRefused(service, name),
     onlyRegional: ({ loadBalancingScheme }) =>
@@ -200,6 +202,7 @@ function warnOfSelfManaged({ managed, type = null }: ValueObject): LinkProblem[]
 }
 
 const certificate = refine('compute.sslCertificates', {
+  summary: '{type}',
   input: { check: warnOfSelfManaged },
   // Google's default is SELF_MANAGED, also beside `managed`.
   requests: {

@@ -2,7 +2,7 @@ import { editWords, FOR_ONE_APPLY, NEW_NAME, REPLACE, stepEdit } from '../../../
 import { advice } from '../../../../core/command-hints.ts';
 import { shortList } from '../../../../core/diagnostics.ts';
 import { SSH_ITEMS } from '../../../../core/secrets/ssh-keys.ts';
-import { valueAt } from '../../../../core/value-paths.ts';
+import { objectsAt, valueAt } from '../../../../core/value-paths.ts';
 import {
   isMap,
   type Json,
@@ -84,9 +84,9 @@ const accountCalls: CallsFor = (edit) =>
 const diskCalls: CallsFor = (edit) => {
   const { added, removed, edited, isReordered } = elementChanges(edit, 'disks');
   const disks = listOf(edit.after(edit.before)['disks']).map(objectOf);
-  const kept = listOf(edit.before['disks'])
-    .map(objectOf)
-    .filter(({ source }) => !removed.some((disk) => disk['source'] === source));
+  const kept = objectsAt(edit.before, 'disks').filter(
+    ({ source }) => !removed.some((disk) => disk['source'] === source),
+  );
   const attached = added.map((position) => disks[position] ?? {});
   const isDataDisk = (disk: JsonObject) => disk['boot'] !== true && disk['source'] !== undefined;
   // Google puts an attached disk last.
@@ -144,7 +144,7 @@ function swapsAliases({ changes }: FieldEdit, position: number): boolean {
 }
 
 function keptAliases(wanted: JsonObject, live: JsonObject): JsonObject {
-  const rangesOf = (nic: JsonObject) => listOf(nic['aliasIpRanges']).map(objectOf);
+  const rangesOf = (nic: JsonObject) => objectsAt(nic, 'aliasIpRanges');
   // A range may be declared by its size alone, or as a single address.
   const stays = (old: JsonObject) =>
     rangesOf(wanted).some(({ ipCidrRange, subnetworkRangeName = old['subnetworkRangeName'] }) => {
@@ -157,7 +157,7 @@ function keptAliases(wanted: JsonObject, live: JsonObject): JsonObject {
 
 /** An interface has at most one external address. Another address or tier means giving up the old one. */
 function accessCalls(networkInterface: string, live: JsonObject, declared: JsonObject): MethodCall[] {
-  const [old, wanted] = [live, declared].map((nic) => listOf(nic['accessConfigs']).map(objectOf)[0]);
+  const [old, wanted] = [live, declared].map((nic) => objectsAt(nic, 'accessConfigs')[0]);
   const call = (method: string, body: JsonObject): MethodCall => ({
     method,
     content: () => ({ body, slots: [['?networkInterface', networkInterface]] }),
@@ -218,6 +218,14 @@ const afterRead: AfterRead = (seen, { resource, live, target, reads }) => {
 };
 
 const machine = refine('compute.instances', {
+  summary: '{machineType:id}, {scheduling.preemptible:flag}',
+  addresses: (live) => [
+    internalHosts(textAt(live, 'selfLink')),
+    objectsAt(live, 'networkInterfaces').map((card) => [
+      textAt(card, 'networkIP'),
+      objectsAt(card, 'accessConfigs').map((access) => textAt(access, 'natIP')),
+    ]),
+  ],
   coversMethods: {
     attachDisk: 'disks',
     detachDisk: 'disks',
@@ -342,6 +350,7 @@ const sizeInOtherField: Same = (declared, live, resource) =>
 const addressOfMachines = opensIfSet('each of its machines has an external address');
 
 const template = refine('compute.instanceTemplates', {
+  summary: '{properties.machineType}',
   traits: { isTemplate: true },
   input: { check: shortScopes },
   changes: { knownInDepth: true, fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'] },
@@ -365,6 +374,12 @@ const template = refine('compute.instanceTemplates', {
   fields: TEMPLATE_FIELDS,
 });
 
+/** A machine's zonal and global names in its network's DNS. */
+function internalHosts(link: string): readonly string[] {
+  const [, project, zone, name] = /projects\/([^/]+)\/zones\/([^/]+)\/instances\/(.+)/.exec(link) ?? [];
+  return name ? [`${name}.${zone}.c.${project}.internal`, `${name}.c.${project}.internal`] : [];
+}
+
 export const refinement = [
   machine,
   inherit(template, {
@@ -376,7 +391,7 @@ export const refinement = [
 ];
 
 function autoDeletedDisks(machine: JsonObject): readonly string[] {
-  const disks = listOf(machine['disks']).map(objectOf);
+  const disks = objectsAt(machine, 'disks');
   return disks.filter((disk) => disk['autoDelete'] === true).map((disk) => textAt(disk, 'source'));
 }
 

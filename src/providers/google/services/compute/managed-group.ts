@@ -27,6 +27,7 @@ function repeatsTemplate(group: JsonObject): boolean {
 const withSize: Completion = (request) => ({ ...request, body: { targetSize: 0, ...objectOf(request.body) } });
 
 const manager = refine('compute.instanceGroupManagers', {
+  summary: 'size {targetSize}',
   coversMethods: { resize: 'targetSize', setInstanceTemplate: 'instanceTemplate', setTargetPools: 'targetPools' },
   changes: {
     knownInDepth: true,

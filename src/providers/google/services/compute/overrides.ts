@@ -2,8 +2,8 @@
 
 import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
-import { valueAt } from '../../../../core/value-paths.ts';
-import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
+import { type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { isEntryOfStep } from '../../generic/model/guarding-lists.ts';
 import type { Live } from '../../generic/model/requests.ts';
 import { segment } from '../../names.ts';
@@ -18,9 +18,7 @@ export function rulesOfOthers(
 ): readonly Omission[] {
   const policy = name.slice(0, name.lastIndexOf('/rules/'));
   const hasStep = ({ priority = 0 }: JsonObject) => isEntryOfStep(`${policy}/rules/${priority}`, entries);
-  const isWhole = listOf(holder['rules'])
-    .map(objectOf)
-    .every((rule) => isBuiltIn(rule) || hasStep(rule));
+  const isWhole = objectsAt(holder, 'rules').every((rule) => isBuiltIn(rule) || hasStep(rule));
   return isWhole ? [] : [{ reason: 'added_rules', path: 'rules', of: policy }];
 }
 
@@ -35,7 +33,7 @@ export async function projectItems(
 ): Promise<{ readonly items: readonly JsonObject[] | null; readonly why?: Diagnostic }> {
   const path = `compute/v1/projects/${segment(project)}`;
   const answer = await reads.get({ service: 'compute.googleapis.com', method: 'GET', path });
-  if (answer.kind === 'ok') return { items: listOf(valueAt(answer.value, ITEMS)).map(objectOf) };
+  if (answer.kind === 'ok') return { items: objectsAt(answer.value, ITEMS) };
   // The same host has just served the machine, so only an endpoint that lacks this method responds like that.
   return answer.status === 404 || answer.isErrorPage ? { items: [] } : { items: null, why: answer.why };
 }

@@ -31,4 +31,8 @@ export const preflight: PreflightRules = {
   runsNewCode: /\/instances\/[^/]+\/(setMetadata|setServiceAccount|attachDisk)$/,
   enabledIn: 'own project',
   needsBilling: true,
+  furtherReads: {
+    'compute.instances': ['compute.disks.get', 'compute.machineTypes.get'],
+    'compute.instanceTemplates': ['compute.machineTypes.get'],
+  },
 };

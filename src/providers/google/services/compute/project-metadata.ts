@@ -4,6 +4,7 @@ import { isSecretLeaf } from '../../../../core/secrets/secret-keys.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import { shownKeyLists, withoutKeyMarks } from '../../../../core/secrets/ssh-key-lists.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
 import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   displayObject,
@@ -148,9 +149,7 @@ function request({ change, desired }: ChangeContext, metadata: JsonObject): ApiR
 /** Undefined if there is no such item. Another step's result may be a number, which equals its string form. */
 function liveValue(metadata: JsonObject, desired: ValueObject): Json | undefined {
   const { key, value = '' } = displayObject(desired);
-  const item = listOf(metadata['items'])
-    .map(objectOf)
-    .find((one) => one['key'] === key);
+  const item = objectsAt(metadata, 'items').find((one) => one['key'] === key);
   if (item === undefined) return undefined;
   return textAt(item, 'value') === scalarText(value) ? value : textAt(item, 'value');
 }

@@ -1,5 +1,6 @@
 import { RELATED } from '../../../../core/steps/replacement-conflicts.ts';
-import { type JsonObject, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
+import { type JsonObject, listAt, textAt } from '../../../../core/values/value.ts';
 import {
   among,
   anyOf,
@@ -150,7 +151,7 @@ export const successors: Successors = {
 };
 
 function natsIn(router: JsonObject): readonly JsonObject[] {
-  return listOf(router['nats']).map(objectOf);
+  return objectsAt(router, 'nats');
 }
 
 function natsClash(a: JsonObject, b: JsonObject): boolean {
@@ -165,8 +166,7 @@ function translateAlike(a: JsonObject, b: JsonObject): boolean {
 
 /** The subnets whose primary range the gateway translates. Gateways may divide the secondary ranges among them. */
 function wholeSubnets(nat: JsonObject): readonly string[] {
-  return listOf(nat['subnetworks'])
-    .map(objectOf)
+  return objectsAt(nat, 'subnetworks')
     .filter((subnet) => valuesIn(subnet, 'sourceIpRangesToNat').some((ranges) => /^(ALL|PRIMARY)_/.test(ranges)))
     .flatMap((subnet) => valuesIn(subnet, 'name'));
 }

@@ -2,6 +2,7 @@ import { refine } from '../../generic/model/kind-rules.ts';
 import { lockedNetworks } from './network-lock.ts';
 
 export const refinement = refine('compute.routes', {
+  summary: 'to {destRange}',
   example: {
     project: 'acme-net',
     name: 'private-google-access',

@@ -19,6 +19,7 @@ const namesPolicy = (peer: Json) =>
   ['importPolicies', 'exportPolicies'].some((key) => listOf(objectOf(peer)[key]).length > 0);
 
 const router = refine('compute.routers', {
+  summary: 'network {network:id}',
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', network: 'shared' },
   changes: {
     knownInDepth: true,

@@ -9,6 +9,7 @@ import { usersAmong } from './resource-users.ts';
 
 export const refinement = refine('compute.subnetworks', {
   noun: 'subnet',
+  summary: '{ipCidrRange}',
   example: {
     project: 'acme-net',
     region: 'europe-west1',

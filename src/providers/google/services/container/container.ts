@@ -42,6 +42,7 @@ import { importedCluster, importedPool } from './import-rules.ts';
 
 export const service = describeService('container', {
   product: 'GKE',
+  shortForm: { mayBeZonal: true },
   stableResults: { endpoint: ['controlPlaneEndpointsConfig', 'privateClusterConfig'] },
   idForms: { clusters: hostLabel(40) },
   agent: /@cloudservices\./,
@@ -113,6 +114,7 @@ function blocksThatStayOff(desired: ValueObject): LinkProblem[] {
 }
 
 const pool = refine('container.clusters.nodePools', {
+  summary: '{config.machineType}',
   input: { check: (desired) => [...warnIfStaysOff(displayObject(desired), 'autoscaling'), ...shortScopes(desired)] },
   changes: {
     knownInDepth: true,
@@ -186,6 +188,7 @@ function workloadPoolOf(cluster: ValueObject): string {
 }
 
 const cluster = refine('container.clusters', {
+  summary: '{currentMasterVersion}, node count {currentNodeCount}',
   order: { bringsPool: workloadPoolOf },
   coversMethods: { updateMaster: 'initialClusterVersion' },
   input: { check: (desired) => [...blocksThatStayOff(desired), ...shortScopes(desired)] },

@@ -6,4 +6,5 @@ export const preflight: PreflightRules = {
   enabledIn: 'both projects',
   alsoEnables: ['artifactregistry', 'bigquery', 'compute', 'dns', 'monitoring', 'pubsub'],
   needsBilling: true,
+  furtherReads: { 'container.clusters': ['compute.machineTypes.get'] },
 };

@@ -25,6 +25,7 @@ function solutionOf(fields: JsonObject): JsonObject | false {
 }
 
 const engine = refine('discoveryengine.collections.engines', {
+  loses: 'its sessions',
   dangers: { 'sessionConfig.sessionTtl.days': expiresByDefault(60) },
   requests: {
     additions: { solutionType: null },
@@ -45,4 +46,8 @@ export const refinement = [
   engine,
   refine('discoveryengine.collections.dataStores', { deletion: { holdsData: true } }),
   refine('discoveryengine.dataStores', { deletion: { holdsData: true } }),
+  ...['collections.dataStores', 'collections.engines', 'dataStores']
+    .flatMap((parent) => [`${parent}.conversations`, `${parent}.sessions`])
+    .map((kind) => refine(`discoveryengine.${kind}`, { loses: 'its history' })),
+  refine('discoveryengine.identityMappingStores', { loses: 'its mappings' }),
 ];

@@ -55,6 +55,7 @@ const absentDenial = given(({ holder }) => ((holder['state'] ?? 'off') === 'off'
 
 const zone = refine('dns.managedZones', {
   noun: 'DNS zone',
+  summary: '{dnsName}, {visibility}',
   example: { project: 'acme-net', name: 'acme', dnsName: 'acme.example.', description: 'Public zone' },
   naming: { templates: ['projects/{project}/managedZones/{name}'] },
   input: { check: checkZoneName },

@@ -1,17 +1,24 @@
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
+import { type Json, type JsonObject, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { opensToInternet } from '../../../kit/dangers.ts';
 import { VARIES } from '../../definition/field-facts.ts';
 import { allocatedRange, isNoSmaller, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
-export const service = describeService('file', { product: 'Filestore' });
+export const service = describeService('file', { product: 'Filestore', shortForm: { mayBeZonal: true } });
 
 /** STANDARD and PREMIUM are the former names of the basic tiers. */
 const isBasic = (instance: JsonObject) => /^(BASIC_|STANDARD|PREMIUM)/.test(textAt(instance, 'tier'));
 
 export const refinement = [
   refine('file.instances', {
+    summary: '{tier}, {fileShares.0.capacityGb} GB',
+    shortForm: {
+      location: 'zone',
+      locationOf: ({ tier }) => (tier === 'REGIONAL' || tier === 'ENTERPRISE' ? 'region' : undefined),
+    },
+    addresses: (live) => objectsAt(live, 'networks').map((network) => listAt(network, 'ipAddresses')),
     changes: {
       knownInDepth: true,
       fixed: [

@@ -3,6 +3,7 @@ import { pinned } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('firestore.databases', {
+  summary: '{type}, {locationId}',
   changes: {
     knownInDepth: true,
     fixed: ['locationId', 'cmekConfig', 'databaseEdition'],

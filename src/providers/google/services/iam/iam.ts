@@ -2,6 +2,7 @@ import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('iam', {
   product: 'IAM',
+  shortForm: { location: 'global' },
   roots: { names: /^locations\/global\/workforcePools\//, version: 'v1' },
   wholeLists: {
     version: 'v1',

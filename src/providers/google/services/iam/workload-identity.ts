@@ -1,7 +1,7 @@
 import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { textsIn } from '../../../../core/value-paths.ts';
-import { objectOf } from '../../../../core/values/value.ts';
+import { objectOf, textAt } from '../../../../core/values/value.ts';
 import {
   admitsIf,
   allowsEach,
@@ -58,6 +58,8 @@ const PROVIDER_DANGERS: DangerRules = {
 
 const provider = refine('iam.workloadIdentityPools.providers', {
   noun: 'workload identity provider',
+  // A grant names only the pool, and its members sign in through any provider.
+  addresses: (live) => /workloadIdentityPools\/[^/]+/.exec(textAt(live, 'name'))?.[0] ?? '',
   example: {
     project: 'acme-ci',
     pool: 'github',

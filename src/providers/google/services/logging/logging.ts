@@ -10,6 +10,7 @@ export const service = describeService('logging', {
 
 export const refinement = [
   refine('logging.metrics', {
+    loses: 'its time series',
     changes: {
       changeable: [
         ...['filter', 'description', 'disabled', 'bucketName', 'valueExtractor', 'labelExtractors', 'bucketOptions'],
@@ -24,4 +25,5 @@ export const refinement = [
     },
   }),
   refine('logging.exclusions', { lock: { per: 'parent' } }),
+  refine('logging.logScopes', { shortForm: { location: 'global' } }),
 ];

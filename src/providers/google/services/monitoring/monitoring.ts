@@ -1,5 +1,5 @@
 import { ofField } from '../../../../core/changes/field-dangers.ts';
-import { type Json, objectOf } from '../../../../core/values/value.ts';
+import { type Json, objectOf, type ValueObject } from '../../../../core/values/value.ts';
 import { type DangerRule, turnsOff } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withFields, within } from '../../generic/model/common-rules.ts';
@@ -40,7 +40,29 @@ const alertPolicy = refine('monitoring.alertPolicies', {
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
 
+/** The labels that each type of notification channel has. They are its address and credentials. */
+const CHANNEL_LABELS: Readonly<Record<string, readonly string[]>> = {
+  campfire: ['auth_token', 'room', 'subdomain'],
+  email: ['email_address'],
+  google_chat: ['space'],
+  hipchat: ['auth_token', 'room'],
+  pagerduty: ['service_key'],
+  pubsub: ['topic'],
+  slack: ['auth_token', 'channel_name', 'team'],
+  sms: ['number'],
+  webhook_basicauth: ['password', 'url', 'username'],
+  webhook_tokenauth: ['url'],
+};
+
+/** Of a type that we don't know, any label may have a meaning. */
+const channelLabelTest = ({ type }: ValueObject) => {
+  const keys = Object.hasOwn(CHANNEL_LABELS, String(type)) ? CHANNEL_LABELS[String(type)] : undefined;
+  return (key: string) => keys?.includes(key) ?? true;
+};
+
 const channel = refine('monitoring.notificationChannels', {
+  summary: '{type}',
+  shortForm: { labelTest: channelLabelTest },
   changes: { knownInDepth: true, uncertain: ['type'] },
   compare: {
     // Google returns these credentials truncated, or not at all.
@@ -100,6 +122,8 @@ const createAgain: CallsFor = () => [
 ];
 
 const metricDescriptor = refine('monitoring.metricDescriptors', {
+  shortForm: { labelTest: () => () => false },
+  loses: 'its time series',
   order: { aliases: metricAliases },
   naming: { createOverwrites: true },
   update: { calls: { unit: createAgain, description: createAgain, displayName: createAgain, metadata: createAgain } },

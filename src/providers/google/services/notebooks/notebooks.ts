@@ -11,6 +11,7 @@ export const service = describeService('notebooks', {
 });
 
 export const refinement = refine('notebooks.instances', {
+  shortForm: { location: 'zone' },
   // Workbench adds its own network tags.
   lists: { shared: { 'gceSetup.tags': (tag) => tag === 'deeplearning-vm' || tag === 'notebook-instance' } },
   dangers: {

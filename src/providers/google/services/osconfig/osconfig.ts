@@ -26,7 +26,11 @@ const cancelledRollout: WaitingRule = ({ rolloutState }, { changing }) => {
 };
 
 export const refinement = [
-  refine('osconfig.osPolicyAssignments', { input: { staysUntyped: true }, health: { waiting: cancelledRollout } }),
+  refine('osconfig.osPolicyAssignments', {
+    input: { staysUntyped: true },
+    health: { waiting: cancelledRollout },
+    shortForm: { location: 'zone' },
+  }),
   refine('osconfig.patchDeployments', {
     requests: {
       additions: { 'recurringSchedule.frequency': null },

@@ -1,5 +1,5 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
-import { valueAt } from '../../../../core/value-paths.ts';
+import { objectsAt, valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { allowsFor, allowsOnly, loosens } from '../../../kit/access-widening.ts';
 import { protects } from '../../../kit/dangers.ts';
@@ -8,7 +8,10 @@ import { describeService } from '../../generic/model/service-rules.ts';
 import { EVERYBODY } from '../../iam/grants-in-fields.ts';
 import { relativeName } from '../../tables/names.ts';
 
-export const service = describeService('privilegedaccessmanager', { product: 'Privileged Access Manager' });
+export const service = describeService('privilegedaccessmanager', {
+  product: 'Privileged Access Manager',
+  shortForm: { location: 'global' },
+});
 
 const STEPS = 'approvalWorkflow.manualApprovals.steps';
 
@@ -17,13 +20,11 @@ function eligibleGrants(entitlement: JsonObject): FieldGrant[] {
   const access = objectOf(valueAt(entitlement, 'privilegedAccess.gcpIamAccess'));
   const resource = relativeName(textAt(access, 'resource')) || null;
   const members = listOf(entitlement['eligibleUsers']).flatMap((entry) => listOf(objectOf(entry)['principals']));
-  return listOf(access['roleBindings'])
-    .map(objectOf)
-    .flatMap((binding) => {
-      const expression = textAt(binding, 'conditionExpression');
-      const given = { role: textAt(binding, 'role'), resource, condition: expression === '' ? null : { expression } };
-      return members.map(String).map((member) => ({ ...given, member, isPublic: EVERYBODY.includes(member) }));
-    });
+  return objectsAt(access, 'roleBindings').flatMap((binding) => {
+    const expression = textAt(binding, 'conditionExpression');
+    const given = { role: textAt(binding, 'role'), resource, condition: expression === '' ? null : { expression } };
+    return members.map(String).map((member) => ({ ...given, member, isPublic: EVERYBODY.includes(member) }));
+  });
 }
 
 export const refinement = refine('privilegedaccessmanager.entitlements', {

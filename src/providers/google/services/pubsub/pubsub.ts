@@ -1,3 +1,4 @@
+import { amountOf } from '../../../kit/access-narrowing.ts';
 import { runsAs } from '../../../kit/access-widening.ts';
 import { expiresAfter, keepsFor, keepsWith, protects } from '../../../kit/dangers.ts';
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
@@ -16,6 +17,10 @@ export const service = describeService('pubsub', {
 });
 
 const topic = refine('pubsub.topics', {
+  loses: {
+    words: 'the messages that it retains',
+    isIn: ({ messageRetentionDuration = null }) => amountOf(messageRetentionDuration) > 0,
+  },
   example: { project: 'acme-logs', name: 'audit', messageRetentionDuration: '86400s' },
   changes: { knownInDepth: true },
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
@@ -26,6 +31,8 @@ const topic = refine('pubsub.topics', {
 });
 
 const subscription = refine('pubsub.subscriptions', {
+  summary: 'of {topic:id}',
+  loses: 'the messages that it has not delivered',
   traits: { mayBeUsedUnseen: true },
   coversMethods: { modifyPushConfig: 'pushConfig' },
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
@@ -63,5 +70,5 @@ const subscription = refine('pubsub.subscriptions', {
 export const refinement = [
   topic,
   subscription,
-  refine('pubsub.snapshots', { fields: { expireTime: { outputOnly: true } } }),
+  refine('pubsub.snapshots', { fields: { expireTime: { outputOnly: true } }, loses: 'the messages that it retains' }),
 ];

@@ -56,6 +56,8 @@ function whyReplicasAreRefused(next: JsonObject, live: JsonObject): ForeseenRefu
 
 export const refinement = [
   refine('redis.instances', {
+    summary: '{memorySizeGb} GB {tier}, {redisVersion}',
+    addresses: (live) => [textAt(live, 'host'), textAt(live, 'readEndpoint')],
     // A new instance gets the current version, and an older one may have been retired.
     create: { setsLater: () => ['maintenanceVersion'] },
     changes: {
@@ -133,4 +135,5 @@ export const refinement = [
     },
   }),
   refine('redis.clusters.tokenAuthUsers', { deletion: { refused: { contents: ['authTokens'], option: 'force' } } }),
+  refine('redis.backupCollections.backups', { loses: 'the data that it has saved' }),
 ];

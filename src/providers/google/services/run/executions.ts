@@ -2,7 +2,8 @@
 
 import { detailText } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import { isKnown, type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
+import { isKnown, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { ExecutionRule } from '../../generic/model/kind-rules.ts';
 import type { Answer } from '../../read-kit/cached-reads.ts';
@@ -63,9 +64,7 @@ function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): R
 
 function progressOf(execution: JsonObject): Progress {
   const count = (key: string) => Number(execution[key] ?? 0);
-  const completed = listOf(execution['conditions'])
-    .map(objectOf)
-    .find(({ type }) => type === 'Completed');
+  const completed = objectsAt(execution, 'conditions').find(({ type }) => type === 'Completed');
   if (completed?.['state'] === 'CONDITION_SUCCEEDED') return 'succeeded';
   if (completed?.['state'] === 'CONDITION_FAILED') return 'failed';
   const hasStarted = completed !== undefined || 'startTime' in execution || count('runningCount') > 0;

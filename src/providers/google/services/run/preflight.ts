@@ -10,4 +10,5 @@ export const preflight: PreflightRules = {
   runsNewCode: /\/(jobs|services|workerPools)\/[^/:]+$/,
   alsoEnables: ['artifactregistry', 'pubsub'],
   needsBilling: true,
+  furtherReads: { 'run.jobs': ['run.executions.get'] },
 };

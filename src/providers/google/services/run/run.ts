@@ -1,5 +1,5 @@
 import { valueAt } from '../../../../core/value-paths.ts';
-import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { allowsEach, loosens, runsAs } from '../../../kit/access-widening.ts';
 import { opensWith, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
@@ -58,6 +58,7 @@ const CLOSED = ['INGRESS_TRAFFIC_NONE', 'INGRESS_TRAFFIC_INTERNAL_ONLY', 'INGRES
 const INGRESS = [restricts(...CLOSED), loosens('public-access', CLOSED)];
 
 const runService = refine('run.services', {
+  summary: '{template.containers.0.image:id}',
   changes: { knownInDepth: true },
   compare: {
     same: {
@@ -117,6 +118,9 @@ const runService = refine('run.services', {
 const hasRun = (job: JsonObject) => Number(job['executionCount'] ?? 0) > 0 || 'latestCreatedExecution' in job;
 
 const job = refine('run.jobs', {
+  summary: '{template.template.containers.0.image:id}',
+  // Its name in the API's first version, which Scheduler's triggers call.
+  addresses: (live) => textAt(live, 'name').replace(/^projects(\/[^/]+)\/locations\/[^/]+/, 'namespaces$1'),
   changes: { knownInDepth: true },
   deploys: { code: ['template.template.containers.image'], variables: ['template.template.containers.env'] },
   input: { check: refuseLongTokens },

@@ -36,6 +36,7 @@ const capacityAfterAutoscaling = ({ autoscalingConfig, nodeCount }: JsonObject) 
   autoscalingConfig === null && !nodeCount ? ['processingUnits'] : [];
 
 const instance = refine('spanner.instances', {
+  summary: '{processingUnits} processing units, {config:id}',
   create: { refusal: whyCapacityIsRefused },
   requests: {
     additions: { nodeCount: 'because the step declares no capacity' },

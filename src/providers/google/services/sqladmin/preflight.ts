@@ -4,4 +4,5 @@ export const preflight: PreflightRules = {
   permissionPrefix: 'cloudsql',
   enabledIn: "caller's project",
   billsResources: true,
+  furtherReads: { 'sqladmin.instances': ['cloudsql.backupRuns.get'] },
 };

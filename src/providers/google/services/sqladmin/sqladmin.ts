@@ -1,5 +1,6 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
 import { displayObject, type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { allowsEach, loosens } from '../../../kit/access-widening.ts';
 import {
@@ -99,6 +100,12 @@ function finalBackupOptions(fields: JsonObject, given: JsonObject): JsonObject |
 }
 
 const instance = refine('sqladmin.instances', {
+  summary: '{databaseVersion}, {settings.tier}, {settings.activationPolicy:state}',
+  shortForm: { placeField: 'region', labels: 'settings.userLabels' },
+  addresses: (live) => [
+    textAt(live, 'connectionName'),
+    objectsAt(live, 'ipAddresses').map((address) => textAt(address, 'ipAddress')),
+  ],
   coversMethods: { promoteReplica: 'instanceType' },
   input: { check: refusePrimaryWithMaster },
   create: {

@@ -38,6 +38,8 @@ const STORAGE_CLASSES = [
 ];
 
 export const refinement = refine('storage.buckets', {
+  summary: '{storageClass}, {location}',
+  shortForm: { placeField: 'location' },
   example: {
     name: 'acme-audit',
     project: 'acme-logs',

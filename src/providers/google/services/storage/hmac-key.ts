@@ -5,6 +5,7 @@ import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('storage.hmacKeys', {
   noun: 'HMAC key',
+  summary: 'of {serviceAccountEmail}',
   input: {
     // The parent is only the project, so a field has to say whose key it is.
     check: (desired) =>

@@ -14,6 +14,7 @@ const withBothLimits: Completion = (request) =>
   withMask(request, (paths) => (paths.some((path) => LIMITS.includes(path)) ? [...paths, ...LIMITS] : paths));
 
 export const refinement = refine('vpcaccess.connectors', {
+  summary: '{machineType}, {ipCidrRange}',
   changes: {
     knownInDepth: true,
     fixed: ['network', 'ipCidrRange', 'subnet', 'minThroughput', 'maxThroughput'],

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { ACTIONS, GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
+import { ACTIONS, GENERIC_KINDS, RULE_BOOK } from '../../../../../src/providers/google/actions.ts';
 import { googleCatalogue } from '../../../../../src/providers/google/catalogue.ts';
 import { mayOmitName } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { namingOf } from '../../../../../src/providers/google/generic/model/name-templates.ts';
 import { references as table } from '../../../../../src/providers/google/services/references.ts';
-import { shortForms } from '../../../../../src/providers/google/services/short-forms.ts';
+import { shortInReleases } from '../../../../../src/providers/google/services/short-in-releases.ts';
 import { serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import { linked, stepOf } from '../../support/steps.ts';
 
@@ -118,8 +118,11 @@ it('every kind has the same URN and requests in the short and the long form', ()
 
 it('the tables of short forms and references name only kinds and fields that exist', () => {
   const kindOf = (name: string) => GENERIC_KINDS.named(name)?.api;
-  const wrong = Object.keys({ ...shortForms, ...table.byKind }).flatMap((name) => {
-    const [references, labels] = [table.byKind[name]?.() ?? {}, shortForms[name]?.labels];
+  const withForms = RULE_BOOK.refinements.flatMap(({ kind, shortForm }) =>
+    Object.keys(shortForm).length > 0 ? kind : [],
+  );
+  const wrong = [...new Set([...withForms, ...shortInReleases, ...Object.keys(table.byKind)])].flatMap((name) => {
+    const [references, labels] = [table.byKind[name]?.() ?? {}, RULE_BOOK.ofKind(name).shortForm.labels];
     const kind = kindOf(name);
     const inputs = [...ACTIONS.values()].find(({ spec }) => spec.resourceType === name && spec.kind === 'ensure')?.spec
       .inputKeys;

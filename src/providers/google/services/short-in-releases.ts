@@ -1,0 +1,11 @@
+/** The kinds that took a short `name` up to 0.8.0. This list never grows. */
+export const shortInReleases = `
+  accesscontextmanager.accessPolicies.accessLevels accesscontextmanager.accessPolicies.servicePerimeters
+  artifactregistry.repositories cloudkms.keyRings cloudkms.keyRings.cryptoKeys compute.addresses compute.disks
+  compute.firewallPolicies compute.firewallPolicies.associations compute.firewalls compute.forwardingRules
+  compute.networks compute.networks.peerings compute.routers compute.routers.bgpPeers compute.routers.interfaces
+  compute.routers.nats compute.routes compute.subnetworks dns.managedZones dns.managedZones.rrsets iam.roles
+  iam.workloadIdentityPools iam.workloadIdentityPools.providers logging.buckets logging.sinks
+  orgpolicy.customConstraints pubsub.subscriptions pubsub.topics secretmanager.secrets`
+  .trim()
+  .split(/\s+/);
