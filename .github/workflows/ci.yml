@@ -1,4 +1,5 @@
-# The README's two commands, the linter, the tests of the project's promises, and the cli files. The whole gate is .ci/run.
+# The README's two commands, the linter, the tests of the project's promises, and the cli and full files.
+# The whole gate is .ci/run.
 name: CI
 
 on:
@@ -40,7 +41,7 @@ jobs:
         run: npx vitest run test/architecture test/providers/contract test/whole-product/released
 
   cli:
-    name: cli files, shard ${{ matrix.shard }}
+    name: cli and full files, shard ${{ matrix.shard }}
     runs-on: ubuntu-latest
     timeout-minutes: 30
     strategy:
@@ -57,4 +58,4 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run test:full -- .cli.test.ts --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npm run test:full -- .cli.test.ts .full.test.ts --shard=${{ matrix.shard }}/${{ strategy.job-total }}

@@ -204,6 +204,8 @@ test('checks quickly whether a wide and deep plan can resume', async () => {
     boxFact('done', { resource_id: made.id, digest: confirm, step: 'done' }),
     boxFact('l13_0', { resource_id: last.id }),
   );
+  const before = process.cpuUsage();
   const refusal = refusalOf(await house.apply(playbook, { confirm }));
   expect(refusal.differences.map((difference) => difference.address)).toContain('l13_0');
-}, 5_000);
+  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(3);
+});

@@ -6,6 +6,7 @@ import { DEFAULT_POLL } from '../../src/core/steps/step.ts';
 import { ORG } from '../providers/google/support/cloud.ts';
 import { declared, stepOf } from '../providers/google/support/steps.ts';
 import { network, poll, UNSTATED } from '../providers/google/support/waiting.ts';
+import { until } from '../support/time-limits.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage: unknown = runInNewContext('gc');
@@ -14,7 +15,8 @@ test('the limit fires after garbage collection when the signal only has a listen
   const onAbort = vi.fn();
   withTimeLimit(new AbortController().signal, 60).addEventListener('abort', onAbort);
   if (typeof collectGarbage === 'function') collectGarbage();
-  await vi.waitFor(() => expect(onAbort).toHaveBeenCalledOnce());
+  await until(() => onAbort.mock.calls.length > 0, 'the limit fires');
+  expect(onAbort).toHaveBeenCalledOnce();
 });
 
 test('aborts with the signal that it was given, and says why', () => {
@@ -26,7 +28,7 @@ test('aborts with the signal that it was given, and says why', () => {
 
 test('names a timeout as such', async () => {
   const limited = withTimeLimit(new AbortController().signal, 1);
-  await vi.waitFor(() => expect(limited.aborted).toBe(true));
+  await until(() => limited.aborted, 'the limit fires');
   expect(limited.reason).toMatchObject({ name: 'TimeoutError' });
 });
 

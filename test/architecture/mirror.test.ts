@@ -29,7 +29,7 @@ test('the path of each source file leads to tests', () => {
 });
 
 test("a test's suffix names a known method", () => {
-  expect(TEST_FILES.filter((file) => !/\/[\w-]+(\.(cli|e2e|slow|server))?\.test\.ts$/.test(file))).toEqual([]);
+  expect(TEST_FILES.filter((file) => !/\/[\w-]+(\.(full|cli|e2e|slow|server))?\.test\.ts$/.test(file))).toEqual([]);
 });
 
 test.each([

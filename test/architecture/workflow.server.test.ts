@@ -33,12 +33,14 @@ test("GitHub runs the README's two commands, the linter and the tests of the pro
   expect(PROMISES.filter((start) => !TEST_FILES.some((file) => file.startsWith(start)))).toEqual([]);
 });
 
-test('it runs the cli files on each pull request, in shards', () => {
+test('it runs the cli and full files on each pull request, in shards', () => {
   const { on, jobs } = parse(read(WORKFLOW));
   const { shard } = jobs.cli.strategy.matrix;
   expect(on).toHaveProperty('pull_request');
   expect(shard).toEqual(shard.map((_: number, at: number) => at + 1));
-  expect(jobs.cli.steps.at(-1).run).toMatch(/^npm run test:full -- .cli.test.ts --shard=.*shard.*\/.*job-total/);
+  expect(jobs.cli.steps.at(-1).run).toMatch(
+    /^npm run test:full -- .cli.test.ts .full.test.ts --shard=.*shard.*\/.*job-total/,
+  );
 });
 
 test('it runs each stage of .ci/release weekly', () => {

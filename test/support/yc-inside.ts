@@ -18,7 +18,7 @@ export interface YcInsideOptions extends Pick<Program, 'environment' | 'signal'>
 
 /**
  * Runs the fake `yc` in-process, because spawning a process per command would dominate the tests' time.
- * test/providers/yandex/yc/child-process.test.ts shows that both ways give the same results.
+ * test/providers/yandex/yc/child-process.full.test.ts shows that both ways give the same results.
  */
 export function createYcInside(options: YcInsideOptions): CommandRunner {
   // Each running command listens, as in `childProcesses`.

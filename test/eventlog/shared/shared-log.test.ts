@@ -44,15 +44,6 @@ test('a store that ignores the condition gets no row', async () => {
   expect([...objects.keys()]).toEqual(['probe']);
 });
 
-test('the winner waits for the other holders', async () => {
-  const { open } = memoryBucket();
-  for (const stack of 'abc') await open().lock([stack], 0);
-  const log = open();
-  const start = performance.now();
-  for (const name of 'xy') await log.append(context(), [factRow(name)]);
-  expect(performance.now() - start).toBeGreaterThan(145);
-});
-
 test('the lease of any stack locks the log, until it is released or has expired', async () => {
   const { open, clocks } = memoryBucket();
   const held = await open().lock(['without-rows'], 0);

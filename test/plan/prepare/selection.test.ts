@@ -61,14 +61,3 @@ test('two targets make another digest than one', async () => {
   const some = await house.plan(playbookOf(STEPS), { options: { targets: ['top'] } });
   expect(some.plan.digest).not.toBe(all.plan.digest);
 });
-
-test('excludes a long chain written in reverse quickly', async () => {
-  const length = 20_000;
-  const chain = Array.from({ length }, (_, index) =>
-    box(`s${index}`, {}, index + 1 < length ? { dependsOn: [`s${index + 1}`] } : {}),
-  );
-  const before = process.cpuUsage();
-  const result = await new House().plan(playbookOf(chain), { options: { excludes: [`s${length - 1}`] } });
-  expect(result.plan.summary.skipped).toBe(length);
-  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(10);
-});

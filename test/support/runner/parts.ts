@@ -22,7 +22,7 @@ const SLOW = /\.slow\.test\.ts$|^test\/whole-product\/live\//;
 export function partOf(file: string): 'quick' | 'full' | 'slow' | 'servers' {
   if (file.endsWith('.server.test.ts')) return 'servers';
   if (SLOW.test(file)) return 'slow';
-  return /\.(cli|e2e)\.test\.ts$/.test(file) || NEVER_QUICK.test(file) ? 'full' : 'quick';
+  return /\.(full|cli|e2e)\.test\.ts$/.test(file) || NEVER_QUICK.test(file) ? 'full' : 'quick';
 }
 
 /** A seeded test takes its number of cases from `casesOf`. */

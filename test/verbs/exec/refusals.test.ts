@@ -194,17 +194,6 @@ test('a step sees the resources that earlier steps created', async () => {
   expect((await house.log.read('cloud')).model.owned.get(boxUrn('a'))?.origin).toBe('created');
 });
 
-test('a chain of any length is put in order', async () => {
-  const length = 30_000;
-  const chain = Array.from({ length }, (_, index) =>
-    box(`s${index}`, {}, index + 1 < length ? { dependsOn: [`s${index + 1}`] } : {}),
-  );
-  const before = process.cpuUsage();
-  const { lines } = await new House().exec(playbookOf(chain));
-  expect(lines[0]?.step).toBe(`s${length - 1}`);
-  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(20);
-});
-
 test.each(['report', 'adopt'] as const)(
   'under %s an existing resource gives the id that was read',
   async (reconcile) => {

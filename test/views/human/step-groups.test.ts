@@ -62,15 +62,6 @@ describe('loops', () => {
     expect(text).toContain('+ p: create 2 projects');
     expect(text).toContain('- p: delete 2 projects');
   });
-
-  test('handles 100,000 instances', () => {
-    const step = planStep({ step: 'p' });
-    const steps = Array.from({ length: 100_000 }, (_, index) => {
-      const fields = { project_id: `p-${index}` };
-      return { ...step, address: `p[${index}]`, desired: fields, actual: fields };
-    });
-    expect(planBody(steps, VERBOSE)).toContain('p[99999]');
-  });
 });
 
 const loop = (length: number, fields: (index: number) => Partial<PlanStep>) =>

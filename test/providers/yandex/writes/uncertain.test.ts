@@ -4,6 +4,7 @@ import type { Step } from '../../../../src/core/steps/step.ts';
 import type { FakeYcFaultAction } from '../../../../src/emulator/yc/options.ts';
 import { childProcesses } from '../../../../src/library/system/child-process.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
+import { startLimitWhen } from '../../../support/time-limits.ts';
 import {
   type Cloud,
   changes,
@@ -88,6 +89,7 @@ describe('a create that', () => {
   it('hangs is stopped at its deadline, and is uncertain', async () => {
     const cloud = await cloudOf(undefined, { settings: SETTINGS });
     const made = network();
+    startLimitWhen(1000, () => mutations(cloud).length > 0);
     await expectLost(cloud, [made], made, { kind: 'hang', when: 'after' }, 'TIMEOUT');
   });
 
