@@ -29,7 +29,7 @@ export default defineConfig(({ mode }) => ({
     include: filesOf(mode),
     passWithNoTests: mode === 'changed',
     globalSetup: ['test/support/runner/run-folder.ts'],
-    setupFiles: ['test/support/runner/each-file.ts'],
+    setupFiles: ['test/support/runner/each-file.ts', ...(mode === 'quick' ? ['test/support/runner/cpu-limit.ts'] : [])],
     // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
     env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none', NODE_EXTRA_CA_CERTS: '' },
     sequence: { shuffle: true, sequencer: SlowFirst },
