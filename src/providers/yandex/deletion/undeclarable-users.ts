@@ -17,7 +17,7 @@ const ANALYTICS = clusters('airflow', 'dataproc', 'greenplum', 'metastore', 'spa
  * By the used kind, the undeclarable kinds whose messages have a member for it. Each list costs a process, so the parts
  * of a network are left out: the cloud refuses to delete one that is in use.
  */
-const UNDECLARABLE_USERS: Readonly<Record<string, readonly string[]>> = {
+export const UNDECLARABLE_USERS: Readonly<Record<string, readonly string[]>> = {
   certificate: ['alb_load_balancer', 'cdn_resource'],
   dns_zone: ['instance_group'],
   kms_key: ['image', 'snapshot', ...clusters('clickhouse', 'kafka', 'mongodb', 'mysql', 'opensearch', 'redis')],
