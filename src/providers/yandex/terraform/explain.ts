@@ -11,19 +11,14 @@ import {
   objectOf,
 } from '../../../core/values/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
-import { type Argument, argumentAt, parseArguments, sampleOf } from '../../kit/terraform/arguments.ts';
+import { type Argument, argumentAt, sampleOf } from '../../kit/terraform/arguments.ts';
 import type { Counterpart, Dictionary } from '../../kit/terraform/explain-types.ts';
 import { ACTIONS, actionName, kindOf } from '../actions.ts';
 import { inputsOf, withArticle } from '../define-kind.ts';
 import type { KindDefinition } from '../kind-types.ts';
-import PROVIDER from './arguments.json' with { type: 'json' };
-import { BUCKET_BINDING_TYPE, BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
-import { DISK_TYPE, RULE_TYPE } from './rows.ts';
-import { SECRET_TYPES } from './service-types.ts';
-import { kindOfType, storedIn } from './state.ts';
+import { storedIn } from './state.ts';
+import { ARGUMENTS, argumentsOf, KINDS, type TerraformType, TYPES, terraformOf } from './types.ts';
 
-const ARGUMENTS: ReadonlyMap<string, string> = new Map(Object.entries(PROVIDER));
-const GROUP_TYPE = 'yandex_vpc_security_group';
 /** A state has these for every resource, also where they are no arguments. */
 const PLACE = { id: 'sample', folder_id: 'sample' };
 
@@ -38,66 +33,10 @@ const SAMPLE_TEXTS: readonly (readonly [names: RegExp, text: string])[] = [
   [/^spec$/, 'openapi: 3.0.0'],
 ];
 
-/** By kind: the arguments that an import reads into no live field, and the fields that a person writes for them. */
-const UNREAD: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  instance: {
-    allow_stopping_for_update: ['allow_restart'],
-    metadata: ['ssh_public_keys', 'user_data_file', 'os_login', 'serial_port', 'docker_compose_file'],
-    'network_interface.ip_address': ['ipv4_address'],
-    'network_interface.nat_ip_address': ['address_dependency'],
-  },
-  certificate: {
-    'managed.challenge_type': ['challenge'],
-    'self_managed.certificate': ['chain_file'],
-    'self_managed.private_key': ['key_file'],
-  },
-  kubernetes_cluster: { 'master.public_ip': ['public_ip'] },
-  postgresql_user: { permission: ['permissions'] },
-  serverless_function: { 'content.zip_filename': ['source_path'] },
-  storage_bucket: {
-    tags: ['labels'],
-    acl: ['acl'],
-    'grant.id': ['grants.service_account_id'],
-    'grant.permissions': ['grants.access'],
-    'grant.uri': ['acl'],
-  },
-  lockbox_version: { secret_id: ['lockbox_id'] },
-  access_key: { 'output_to_lockbox.secret_id': ['lockbox_id'] },
-  authorized_key: { 'output_to_lockbox.secret_id': ['lockbox_id'] },
-};
-
-const CLOUD_REGISTRY =
-  'Container Registry has closed. Write a step yandex.cloudregistry.registry.ensure, of Cloud Registry. To let an account pull, give it the role cloud-registry.artifacts.puller in a step yandex.iam.grant.ensure with registry_id.';
-
-/** The advice for types without a counterpart. */
-const INSTEAD: ReadonlyMap<string, string> = new Map([
-  ['yandex_container_registry', CLOUD_REGISTRY],
-  ['yandex_container_registry_iam_binding', CLOUD_REGISTRY],
-  [
-    BUCKET_BINDING_TYPE,
-    "yc can't bind a role on a bucket. In the bucket's own step, write grants: [{ service_account_id: <id>, access: read }], or access: write. For any other role, keep the binding in Terraform, and write no grants.",
-  ],
-]);
-
-const OF_SERVERLESS = { mounts: /^(storage_)?mounts?$/, 'asynchronous calls': /^async_invocation/ };
-
-/** By kind: the settings that no input declares, each with the keys by which people ask for it. */
-const UNSUPPORTED: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
-  storage_bucket: {
-    'a certificate': /^(https|tls|ssl|certificate)(_\w+)?$/,
-    'access logs': /^logging$/,
-    'object lock': /^object_lock/,
-  },
-  instance: { 'file systems': /^filesystems?$/, 'a placement group': /^placement_(policy|group)/ },
-  postgresql_cluster: { 'disk autoscaling': /^disk_size_autoscaling$/ },
-  serverless_container: OF_SERVERLESS,
-  serverless_function: OF_SERVERLESS,
-};
-
 function unsupported(action: string, input: string): string | undefined {
   const definition = ACTIONS.get(action)?.definition;
   const [setting] =
-    Object.entries(UNSUPPORTED[definition?.kind ?? ''] ?? {}).find(([, keys]) => keys.test(input)) ?? [];
+    Object.entries(terraformOf(definition?.kind ?? '').unsupported ?? {}).find(([, keys]) => keys.test(input)) ?? [];
   if (definition == null || setting === undefined) return undefined;
   return `infra does not support ${setting} for ${withArticle(definition)}. Remove the key, and make that setting with yc or in the console.`;
 }
@@ -115,11 +54,8 @@ export const yandexDictionary: Dictionary = {
   unsupported,
   types: [...ARGUMENTS.keys()],
   listingOf: () => 'yandex',
-  counterpartOf: (type) => {
-    if (type === BUCKET_GRANT_TYPE) return ofBucketGrant();
-    return type === RULE_TYPE ? ofRule() : ofType(type);
-  },
-  insteadOf: (type) => INSTEAD.get(type),
+  counterpartOf,
+  insteadOf: (type) => KINDS.map(({ instead }) => instead?.[type]).find((advice) => advice !== undefined),
   typesWith: (argument, action) =>
     [...ARGUMENTS]
       .filter(([type, row]) => row.split(/\W+/).includes(argument) && mayBecome(type, action))
@@ -127,53 +63,32 @@ export const yandexDictionary: Dictionary = {
 };
 
 function mayBecome(type: string, action: string): boolean {
-  const kind = kindOfType(type);
+  const kind = TYPES.get(type)?.kind;
   return kind !== undefined && action.startsWith(actionName(kindOf(kind), 'ensure').replace(/\w+$/, ''));
 }
 
-function argumentsOf(type: string): readonly Argument[] {
-  return parseArguments(ARGUMENTS.get(type) ?? '');
+function counterpartOf(type: string): Counterpart | null {
+  const found = TYPES.get(type) ?? KINDS.find(({ parts = {} }) => Object.hasOwn(parts, type));
+  if (found === undefined) return null;
+  const [whole, part] = [ofType(found), found.parts?.[type]];
+  if (part === undefined) return whole;
+  const keysOf = (path: readonly string[]) => part.keysOf?.(path, whole.keysOf) ?? whole.keysOf(path);
+  return { ...whole, arguments: argumentsOf(type), notes: [part.note], keysOf };
 }
 
-function ofType(type: string): Counterpart | null {
-  const kind = kindOfType(type);
-  if (kind === undefined) return null;
+function ofType({ type, kind, unread = {}, notes = [] }: TerraformType): Counterpart {
   const definition = kindOf(kind);
   const all = argumentsOf(type);
   const keysOf = (path: readonly string[]): readonly string[] => {
-    const changed = SECRET_TYPES.has(type) ? [] : changedFields(type, all, path);
     const name = path.join('.');
-    const unread = Object.entries(UNREAD[kind] ?? {}).flatMap(([one, fields]) =>
-      isAtOrBelow(one, name) ? fields : [],
-    );
-    const keys = [...changed, ...unread].flatMap((field) => inputKeys(definition, field));
+    const written = Object.entries(unread).flatMap(([one, fields]) => (isAtOrBelow(one, name) ? fields : []));
+    const keys = [...changedFields(type, all, path), ...written].flatMap((field) => inputKeys(definition, field));
     if (keys.length > 0) return outermost(keys).map((key) => `input.${key}`);
     const same = path.length === 1 && argumentAt(all, path) !== undefined ? inputKeys(definition, name) : [];
     if (same.length > 0) return same.map((key) => `input.${key}`);
     return name === 'folder_id' ? ['settings.folder_id'] : [];
   };
-  const notes = [
-    ...(argumentAt(all, ['boot_disk']) ? [`The boot disk is a step of its own: see ${DISK_TYPE}.`] : []),
-    ...(SECRET_TYPES.has(type) ? ['An import leaves it out, because a step would make a new secret.'] : []),
-    ...(SECRET_TYPES.has(type) ? ["Terraform's id is the step's result resource.version_id."] : []),
-    ...(type.endsWith('_iam_binding') ? ['Write one step for each member. The other members of the role stay.'] : []),
-  ];
   return { actions: [actionName(definition, 'ensure')], input: {}, arguments: all, notes, keysOf };
-}
-
-/** A separate rule joins its group, where it is read like a block `ingress`. */
-function ofRule(): Counterpart | null {
-  const group = ofType(GROUP_TYPE);
-  if (group === null) return null;
-  const keysOf = (path: readonly string[]) =>
-    path.join('.') === 'direction' ? ['input.rules.direction'] : group.keysOf(['ingress', ...path]);
-  return { ...group, arguments: argumentsOf(RULE_TYPE), notes: ["A rule is an element of its group's rules."], keysOf };
-}
-
-function ofBucketGrant(): Counterpart | null {
-  const bucket = ofType(BUCKET_TYPE);
-  const notes = ["Write the grants into their bucket's step. No step gives FULL_CONTROL."];
-  return bucket && { ...bucket, arguments: argumentsOf(BUCKET_GRANT_TYPE), notes };
 }
 
 /** The inputs that declare a field of a live resource. An id may be given by its step, too. */

@@ -21,8 +21,9 @@ import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual } from '../define-kind.ts';
 import type { Field } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { attributesOf, hasValue, lacks, storedCode, unknownAttributes } from './drift-attributes.ts';
+import { attributeAt, hasValue, lacks } from './attributes.ts';
 import type { Stored } from './state.ts';
+import { terraformOf, unknownAttributes } from './types.ts';
 import { machineSettings, watchedFieldsOf } from './watched-fields.ts';
 
 /** A shorter text may be part of another one by chance. */
@@ -51,19 +52,22 @@ export interface ComparedValues {
 
 export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundings): ComparedValues {
   const { kind, values, fromState, instance } = resource;
-  const attributes = attributesOf(kind);
+  const { code, usual, ...attributes } = terraformOf(kind);
+  const codeId = code && attributeAt(values, code.attribute);
   const fields = { ...copy.fields, ...attributes.fields?.(values) };
   const ip = textAt(objectOf(memberOrNull(values, 'network_interface', '0')), 'nat_ip_address');
   const unsure = [
     ...(attributes.unsure?.(values, fields) ?? []),
-    ...Object.entries(attributes.unconverted ?? {}).map(([path, attribute]) => hasValue(values, attribute) && path),
+    ...Object.entries(attributes.unconverted ?? {}).map(([path, own]) => hasValue(values, own, usual) && path),
     ...fromState,
     ...around.governed,
     !around.isReserved(ip) && 'public_address',
   ].filter((path) => path !== false);
+  // A bucket's ACL is compared in one form: a custom one by its grants.
+  const repeated = kindOf(kind).acl?.repeatedForm(copy.fields, unsure) ?? [];
   const desired = {
-    ...withoutPaths(declaredAmong({ ...copy, fields }), [...unsure, ...repeatedFields(copy, unsure)]),
-    ...storedCode(kind, values),
+    ...withoutPaths(declaredAmong({ ...copy, fields }), unsure.concat(repeated)),
+    ...(code && codeId ? { [code.field]: codeId } : {}),
   };
   const { hasMetadata } = kindOf(kind).requests;
   const further = { folder_id: copy.folderId, ...(hasMetadata && machineSettings(around.bootDisk, ip)) };
@@ -99,12 +103,6 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
   return { desired, stored, secrets, unconverted };
 }
 
-/** A bucket's ACL is compared in one form: a custom one by its grants. */
-function repeatedFields({ kind, fields }: Live, unsure: readonly string[]): readonly string[] {
-  const { acl } = kindOf(kind);
-  return acl === undefined ? [] : [acl.repeatedForm(fields, unsure)];
-}
-
 interface Known extends Pick<Surroundings, 'closed'> {
   readonly resource: Stored;
   /** The state's copy of the live fields, and the marks of the undeclared ones. */
@@ -127,7 +125,7 @@ function storedValueOf({ path, keys, value }: Setting, known: Known): StoredValu
   if (field === 'boot_disk' && marks[path] === undefined) return 'usual';
   if (unsure.some((outer) => isAtOrBelow(path, outer))) return closed.includes(path) ? 'unknown' : 'unsure';
   if (!hasAttributeFor(field, member, known)) return 'unknown';
-  const { unset, unconverted } = attributesOf(resource.kind);
+  const { unset, unconverted } = terraformOf(resource.kind);
   const sameAsUnset = unset?.[field];
   if (sameAsUnset !== undefined)
     return sameAsUnset.includes(String(value)) ? 'usual' : { mark: sameAsUnset[0] ?? null };
@@ -137,7 +135,7 @@ function storedValueOf({ path, keys, value }: Setting, known: Known): StoredValu
 
 /** An older provider's state lacks the newer attributes. */
 function hasAttributeFor(field: string, member: string, { resource, fields }: Known): boolean {
-  const { converted, unconverted } = attributesOf(resource.kind);
+  const { converted, unconverted } = terraformOf(resource.kind);
   const attribute = converted?.[field] ?? unconverted?.[field];
   if (attribute === undefined) return field in fields;
   return !lacks(resource.values, attribute.endsWith('.') ? attribute + member : attribute);

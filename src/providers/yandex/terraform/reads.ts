@@ -26,7 +26,7 @@ import { getWords } from '../yc/commands.ts';
 import { type Reads, readDocument, requireVersion } from '../yc/reads.ts';
 import { findOtherKind } from '../yc/undeclarable-kinds.ts';
 import { getOther } from '../yc/undeclarable-reads.ts';
-import { attributesOf } from './drift-attributes.ts';
+import { terraformOf } from './types.ts';
 import { machineSettings, ruleKey, watchedFieldsOf } from './watched-fields.ts';
 
 /** The engine puts this key into the desired values of a group that has separate rules. */
@@ -110,7 +110,7 @@ async function observeListed(definition: KindDefinition, target: Target, reads: 
 
 /** A changed input makes a new deployment, but that may have other code too. So the code counts whatever else differs. */
 function compareWithCode(read: Live, target: Target) {
-  const field = attributesOf(read.kind).code?.field;
+  const field = terraformOf(read.kind).code?.field;
   const live = withStoredVariables(read, target.desired, textAt(target.desired, field ?? ''));
   if (field === undefined || !(field in target.desired)) return compare(live, target);
   const id = live.codeId || textAt(target.desired, field);

@@ -25,6 +25,7 @@ import { formerUrns } from '../watching/former-urns.ts';
 import { grantKind } from '../watching/uncovered-grants.ts';
 import { NO_FOLDER } from '../yc/settings.ts';
 import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
+import { withoutUnset } from './attributes.ts';
 import {
   BUCKET_BINDING_TYPE,
   BUCKET_GRANT_TYPE,
@@ -32,14 +33,12 @@ import {
   isAclComparable,
   predefinedAclOf,
 } from './bucket-grants.ts';
-import { CHILD_TYPES } from './child-types.ts';
 import { folderNamedBy } from './claims.ts';
-import { attributesOf } from './drift-attributes.ts';
 import { comparedValuesOf, type Surroundings } from './fields.ts';
+import { RULE_TYPE, ruleRow } from './kinds/security-group.ts';
 import { SHARED_LISTS, ZONE_ORIGIN } from './reads.ts';
-import { RULE_TYPE, ruleRow, withoutUnset } from './rows.ts';
-import { SECRET_TYPES } from './service-types.ts';
 import { BOOT_DISK, type Stored, storedIn } from './state.ts';
+import { TYPES, terraformOf } from './types.ts';
 import { ruleKey } from './watched-fields.ts';
 
 const GROUP = 'security_group';
@@ -183,7 +182,7 @@ function convert(instance: Instance, context: Context): Converted {
   if (type === RULE_TYPE) return convertRule(instance, folderId, context);
   if (type === BUCKET_POLICY || type === BUCKET_GRANT_TYPE)
     return { isWhole: isComparedInBucket(instance, related, context) };
-  if (SECRET_TYPES.has(type)) {
+  if (TYPES.get(type)?.kind === 'lockbox_version') {
     const version = { kind: 'lockbox_version', id: `lockbox_secret/${textAt(values, 'secret_id')}/${id}`, folderId };
     return { resources: [version], isWhole: false };
   }
@@ -208,8 +207,7 @@ function convert(instance: Instance, context: Context): Converted {
   return {
     resources: all.flatMap(({ resources = [] }) => resources),
     secrets: all.flatMap(({ secrets = [] }) => secrets),
-    isWhole:
-      all.length === 0 ? CHILD_TYPES.has(type) && type.endsWith('_iam_binding') : all.every(({ isWhole }) => isWhole),
+    isWhole: all.length === 0 ? TYPES.has(type) && type.endsWith('_iam_binding') : all.every(({ isWhole }) => isWhole),
   };
 }
 
@@ -326,7 +324,7 @@ const NO_FIELDS: RecordedValues['stored'] = {
 /** An `_iam_binding` allows no other member in its role, and an `_iam_policy` none in any role. */
 function bindingsOf(instance: Instance, context: Context): readonly RecordedBinding[] {
   const { address, type, values } = instance;
-  const [field, attribute = ''] = CHILD_TYPES.get(type)?.parent ?? [];
+  const [field, attribute = ''] = TYPES.get(type)?.parent ?? [];
   const place = parentsOf(grantKind()).find((one) => one.field === field);
   if (place === undefined || !/_iam_(binding|policy)$/.test(type)) return [];
   const id = textAt(values, attribute);
@@ -343,7 +341,7 @@ function actionOf(kind: string): ActionSpec {
 }
 
 function declarationOf(kind: string, urn: string, desired: JsonObject, folderId: string): Declaration {
-  const { code } = attributesOf(kind);
+  const { code } = terraformOf(kind);
   const fields = {
     ...findKind(kind)?.fieldRules,
     ...(code && { [code.field]: 'mutable' as const }),

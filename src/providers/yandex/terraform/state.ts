@@ -2,20 +2,18 @@
 
 import { isJsonObject, type JsonObject, jsonEquals, textAt } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
-import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
+import { memberOrNull } from '../../kit/terraform/json.ts';
 import { kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
 import { asLive } from '../import/survey-folder.ts';
 import type { Parent } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { ACL_ATTRIBUTES, BUCKET_TYPE, hasBindings, isAclDeclarable, withSeparateGrants } from './bucket-grants.ts';
-import { CHILD_TYPES, type ChildType } from './child-types.ts';
-import { BASIC_TYPES, blockOf, DISK_TYPE, type ImportTraits, RULE_TYPE, rowOf, USUAL, withoutUnset } from './rows.ts';
-import { SECRET_TYPES, SERVICE_TYPES } from './service-types.ts';
+import { blockOf, withoutUnset } from './attributes.ts';
+import { ACL_ATTRIBUTES, BUCKET_TYPE, hasBindings, isAclDeclarable } from './bucket-grants.ts';
+import { type TerraformType, TYPES } from './types.ts';
 
 export const BOOT_DISK = 'boot disk';
-const TYPES = new Map(Object.entries({ ...BASIC_TYPES, ...SERVICE_TYPES }));
 
 /** A resource of the state, one grant of a binding, or the boot disk that a machine's block made. */
 export interface Stored {
@@ -36,42 +34,30 @@ export interface Stored {
   readonly notImported?: readonly string[];
 }
 
-export function kindOfType(type: string): string | undefined {
-  return (TYPES.get(type) ?? CHILD_TYPES.get(type))?.kind ?? SECRET_TYPES.get(type);
-}
-
-/** Of several types, the first. */
-export function typeOfKind(kind: string): readonly [type: string, rules: ImportTraits] | undefined {
-  return [...TYPES, ...CHILD_TYPES].find(([, type]) => type.kind === kind);
-}
-
 export function hasCounterpart({ type }: Instance): boolean {
-  return TYPES.has(type) || CHILD_TYPES.has(type);
+  return TYPES.has(type) && !TYPES.get(type)?.isLeftOut;
 }
 
 /** `presumed` has the attributes that stand in for those of a folder or parent that `all` lacks. */
 export function storedIn(instance: Instance, all: readonly Instance[], presumed: JsonObject = {}): readonly Stored[] {
-  const { type, values } = instance;
-  const childType = CHILD_TYPES.get(type);
-  if (childType !== undefined) return childrenIn(instance, childType, all, presumed);
+  const [{ values }, type] = [instance, TYPES.get(instance.type)];
+  if (type?.parent !== undefined) return childrenIn(instance, type, all, presumed);
   const folder_id = folderOf(values, all) || textAt(presumed, 'folder_id');
-  if (type === BUCKET_TYPE) return bucketIn(instance, { ...withSeparateGrants(values, all), folder_id }, all);
-  const own = withLabels(instance, type, { ...withSeparateRules(values, all), folder_id });
+  const own = withLabels(instance, type, { ...(type?.withParts?.(values, all) ?? values), folder_id });
+  if (instance.type === BUCKET_TYPE) return own.map((bucket) => withAcl(bucket, all));
   const boot = blockOf(values['boot_disk']);
   const id = textAt(boot, 'disk_id');
   if (id === '' || all.some((other) => other.values['id'] === id)) return own;
   const disk = { ...blockOf(boot['initialize_params']), id, zone: textAt(values, 'zone'), folder_id };
-  return [...withLabels(instance, DISK_TYPE, disk).map((one) => ({ ...one, suffix: BOOT_DISK })), ...own];
+  const disks = withLabels(instance, TYPES.get('yandex_compute_disk'), disk);
+  return [...disks.map((one) => ({ ...one, suffix: BOOT_DISK })), ...own];
 }
 
-function bucketIn(instance: Instance, values: JsonObject, all: readonly Instance[]): readonly Stored[] {
-  const isBound = hasBindings(values, all);
-  const carried = isAclDeclarable(values, isBound) ? ACL_ATTRIBUTES : [];
-  return withLabels(instance, BUCKET_TYPE, values).map((one) => ({
-    ...one,
-    undeclared: one.undeclared.filter((path) => !carried.includes(path)),
-    notImported: isBound ? ['grants'] : [],
-  }));
+function withAcl(bucket: Stored, all: readonly Instance[]): Stored {
+  const isBound = hasBindings(bucket.values, all);
+  const carried = isAclDeclarable(bucket.values, isBound) ? ACL_ATTRIBUTES : [];
+  const undeclared = bucket.undeclared.filter((path) => !carried.includes(path));
+  return { ...bucket, undeclared, notImported: isBound ? ['grants'] : [] };
 }
 
 /** A node group is in its cluster's folder. A resource whose folder the state does not tell counts as in its first. */
@@ -81,35 +67,32 @@ function folderOf(values: JsonObject, all: readonly Instance[]): string {
   return textAt(candidates.find((one) => textAt(one, 'folder_id') !== '') ?? {}, 'folder_id');
 }
 
-function withLabels(instance: Instance, type: string, values: JsonObject): readonly Stored[] {
-  const rule = TYPES.get(type);
-  if (rule === undefined) return [];
-  const { kind, fromState = [] } = rule;
+function withLabels(instance: Instance, type: TerraformType | undefined, values: JsonObject): readonly Stored[] {
+  if (type === undefined || type.isLeftOut) return [];
+  const { kind, fromState = [] } = type;
   const { parse, details } = kindOf(kind);
-  const plain = parse(rowOf(rule, values));
-  const rows = rule.details?.(values) ?? [];
+  const common = { zone_id: values['zone'] ?? null, status: textAt(values, 'status').toUpperCase() };
+  const plain = parse(withoutUnset({ ...values, ...common, ...type.row?.(values) }));
+  const rows = type.details?.(values) ?? [];
   // An empty string in a document is a value.
   const more = details ? details.read(details.isSingle ? rows : withoutUnset(rows), textAt(values, 'folder_id')) : {};
   const live = plain && more && { ...plain, fields: { ...plain.fields, ...more.fields } };
-  const undeclared = undeclaredIn(values, rule.undeclarable);
-  return [{ instance, kind, id: textAt(values, 'id'), values, live, fromState, undeclared }];
+  return [
+    { instance, kind, id: textAt(values, 'id'), values, live, fromState, undeclared: undeclaredIn(values, type) },
+  ];
 }
 
-function childrenIn(
-  instance: Instance,
-  type: ChildType,
-  all: readonly Instance[],
-  presumed: JsonObject,
-): readonly Stored[] {
+function childrenIn(instance: Instance, type: TerraformType, all: readonly Instance[], presumed: JsonObject): Stored[] {
   const { values } = instance;
-  const [definition, [field, attribute]] = [kindOf(type.kind), type.parent];
+  const [definition, [field, attribute = '']] = [kindOf(type.kind), type.parent ?? []];
   const place = isChild(definition) ? parentsOf(definition).find((one) => one.field === field) : undefined;
   if (!isChild(definition) || place === undefined) throw new TypeError(`${type.kind} has no parent ${field}`);
   const parent = { ...place, id: textAt(values, attribute) };
-  const holder = all.find((other) => TYPES.has(other.type) && other.values['id'] === parent.id)?.values ?? presumed;
+  const isLabelled = (other: Instance) => hasCounterpart(other) && TYPES.get(other.type)?.parent === undefined;
+  const holder = all.find((other) => other.values['id'] === parent.id && isLabelled(other))?.values ?? presumed;
   const folderId = place.kind.scope === 'cloud' ? parent.id : folderOf(holder, all);
-  const undeclared = undeclaredIn(values, type.undeclarable);
-  const rows = type.rows(values, holder);
+  const undeclared = undeclaredIn(values, type);
+  const rows = type.rows?.(values, holder) ?? [values];
   return rows.map((row, index) => {
     const [item] = definition.child.items(withoutUnset(row), parent) ?? [];
     const live = item ? asLive(definition, item, { parent, name: textAt(holder, 'name') || 'here', folderId }) : null;
@@ -119,22 +102,10 @@ function childrenIn(
   });
 }
 
-/** A group's own lists lack the rules that were added after Terraform last read it. */
-function withSeparateRules(group: JsonObject, all: readonly Instance[]): JsonObject {
-  const rules = all
-    .filter(({ type, values }) => type === RULE_TYPE && values['security_group_binding'] === group['id'])
-    .map(({ values }) => values);
-  const merged = (direction: string) => [
-    ...objectsIn(group[direction]).filter(({ id }) => !rules.some((rule) => rule['id'] === id)),
-    ...rules.filter((rule) => textAt(rule, 'direction').toLowerCase() === direction),
-  ];
-  return rules.length === 0 ? group : { ...group, ingress: merged('ingress'), egress: merged('egress') };
-}
-
-function undeclaredIn(values: JsonObject, paths: readonly string[] = []): readonly string[] {
-  return paths.filter((path) => {
+function undeclaredIn(values: JsonObject, { undeclarable = [], usual }: TerraformType): readonly string[] {
+  return undeclarable.filter((path) => {
     const value = memberOrNull(values, ...path.split('.'));
     const isEmptyMap = isJsonObject(value) && Object.keys(value).length === 0;
-    return Boolean(value) && !isEmptyMap && !jsonEquals(value, USUAL[path] ?? []);
+    return Boolean(value) && !isEmptyMap && !jsonEquals(value, usual?.[path] ?? []);
   });
 }

@@ -16,9 +16,9 @@ import { asLive, wholeLives } from '../import/survey-folder.ts';
 import type { Live } from '../live-resource.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
 import { ACL_ATTRIBUTES, BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
-import { RULE_TYPE } from './rows.ts';
-import { SECRET_TYPES } from './service-types.ts';
+import { RULE_TYPE } from './kinds/security-group.ts';
 import { BOOT_DISK, hasCounterpart, type Stored, storedIn } from './state.ts';
+import { TYPES } from './types.ts';
 
 const NO_KIND = 'Yandex resources that have no counterpart';
 const NO_STEP = 'Yandex resources that a playbook cannot declare';
@@ -100,7 +100,7 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
     const resources = instances.map((instance) => {
       const holder = stored.find((one) => isPartOf(instance, one))?.instance ?? instance;
       if (!hasCounterpart(holder))
-        append(leftOut, SECRET_TYPES.has(holder.type) ? NO_SECRET : NO_KIND, instance.address);
+        append(leftOut, TYPES.get(holder.type)?.isLeftOut ? NO_SECRET : NO_KIND, instance.address);
       const own = all
         .filter((one) => one.instance === holder && one.suffix !== BOOT_DISK)
         .map((one) => keys.get(draftKey(one)) ?? '');

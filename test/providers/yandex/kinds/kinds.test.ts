@@ -4,11 +4,10 @@ import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
 const TABLES = [
-  ...['uses/unmanaged-usage', 'prices/formulas', 'import/auto-created', 'pipeline/pipeline-access'],
+  ...['uses/unmanaged-usage', 'prices/formulas', 'import/auto-created'],
   ...['deletion/undeclarable-users', 'inputs/serverless', 'describe/action-tables'],
   // These relate Terraform's types to the kinds.
-  ...['terraform/rows', 'terraform/service-types', 'terraform/child-types'],
-  ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records', 'terraform/bucket-grants'],
+  ...['terraform/reads', 'terraform/records', 'terraform/translator', 'terraform/types', 'terraform/bucket-grants'],
 ];
 
 test('each file in kinds/ exports the kind of its name, and nothing else', () => {
@@ -19,7 +18,8 @@ test('each file in kinds/ exports the kind of its name, and nothing else', () =>
 test('no file outside kinds/ imports or names a kind, except the tables that relate several kinds', () => {
   const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => file.endsWith('.ts') && !file.startsWith('kinds/') && !TABLES.includes(file.replace(/\.ts$/, '')),
+    (file) =>
+      file.endsWith('.ts') && !/^(terraform\/)?kinds\//.test(file) && !TABLES.includes(file.replace(/\.ts$/, '')),
   );
   // These name an input, doctor's trial list, a sort of finding, and the commands of services that have no kind.
   const codeOf = (file: string) =>

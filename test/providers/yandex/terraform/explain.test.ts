@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { explainType } from '../../../../src/providers/kit/terraform/explain-types.ts';
-import { CHILD_TYPES } from '../../../../src/providers/yandex/terraform/child-types.ts';
 import { yandexDictionary } from '../../../../src/providers/yandex/terraform/explain.ts';
-import { BASIC_TYPES } from '../../../../src/providers/yandex/terraform/rows.ts';
-import { SERVICE_TYPES } from '../../../../src/providers/yandex/terraform/service-types.ts';
+import { TYPES } from '../../../../src/providers/yandex/terraform/types.ts';
 
 const wordsOf = (subject: string) => explainType(yandexDictionary, subject);
 
@@ -60,6 +58,5 @@ test('an argument is looked up only in the types that become the action', () => 
 });
 
 test('names an action for each type that the importer has a rule for', () => {
-  const yandex = [...Object.keys({ ...BASIC_TYPES, ...SERVICE_TYPES }), ...CHILD_TYPES.keys()];
-  expect(yandex.filter((type) => yandexDictionary.counterpartOf(type) === null)).toEqual([]);
+  expect([...TYPES.keys()].filter((type) => yandexDictionary.counterpartOf(type) === null)).toEqual([]);
 });

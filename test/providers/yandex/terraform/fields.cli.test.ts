@@ -9,7 +9,8 @@ import { ALL_KINDS, kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import { METADATA_ITEMS } from '../../../../src/providers/yandex/inputs/machine-settings.ts';
 import ARGUMENTS from '../../../../src/providers/yandex/terraform/arguments.json' with { type: 'json' };
-import { kindOfType, storedIn } from '../../../../src/providers/yandex/terraform/state.ts';
+import { storedIn } from '../../../../src/providers/yandex/terraform/state.ts';
+import { TYPES } from '../../../../src/providers/yandex/terraform/types.ts';
 import { FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
 import {
   EVERYTHING,
@@ -193,7 +194,7 @@ const NOT_COMPARED = /^serverless_function\.package_|^instance\.address_id$/;
 /** For each input that a read shows, the resource with another value of it. A child's parent is part of its id. */
 function editsOf(address: string, values: JsonObject, zone: JsonObject) {
   const type = address.replace(/\..*/, '');
-  const { kind, fields, child } = kindOf(kindOfType(type) ?? '');
+  const { kind, fields, child } = kindOf(TYPES.get(type)?.kind ?? '');
   const before = fieldsOf(address, values, zone);
   const variants = [...variantsOf(type, values)]
     .filter((one) => one['id'] === values['id'] && one['folder_id'] === values['folder_id'])
@@ -221,7 +222,7 @@ test('a state of each kind is quiet, and a change of each input is found', { tim
     ...only(MACHINE, 'group', 'address', 'boot', 'data', 'machine'),
   });
   const resources = resourcesOf(cloud);
-  const kindAt = (address: string) => kindOfType(address.replace(/\..*/, ''));
+  const kindAt = (address: string) => TYPES.get(address.replace(/\..*/, ''))?.kind;
   expect(new Set(Object.keys(resources).map(kindAt))).toEqual(new Set(ALL_KINDS.map(({ kind }) => kind)));
   const quiet = await driftBeside(cloud, resources);
   expect([...quiet.differences].filter(([, paths]) => paths.length > 0)).toEqual([]);
