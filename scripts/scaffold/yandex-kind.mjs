@@ -1,4 +1,4 @@
-// Writes a Yandex kind with labels, its example, its commands in the fake `yc`, and the test of its life.
+// Writes a Yandex kind with labels, its Terraform file, its example, its commands in the fake `yc`, and the test of its life.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadSource, root } from '../build/load-source.mjs';
@@ -25,6 +25,8 @@ const {
   noun = short.replaceAll('_', ' '),
   plural = `${noun}s`,
   command = [service, short.replaceAll('_', '-')],
+  types: [type, ...otherTypes] = [`yandex_${service}_${short}`],
+  lacksImport,
   lacksOperations,
 } = listed ?? {};
 const words = command.join(' ');
@@ -36,6 +38,7 @@ const read = (path) => readFileSync(join(root, path), 'utf8');
 writeFiles(
   {
     [`src/providers/yandex/kinds/${stem}.ts`]: kindText(),
+    [`src/providers/yandex/terraform/kinds/${stem}.ts`]: terraformText(),
     [`src/emulator/yc/services/${stem}.ts`]: fakeText(),
     [testPath]: testText(),
   },
@@ -46,6 +49,7 @@ writeFiles(
   },
 );
 if (listed) console.log(`next: remove the row of "${words}" from ${UNDECLARABLE}`);
+console.log(`next: state its roles in src/providers/yandex/kinds/${stem}.ts, which does not compile without them`);
 console.log('next: give the kind its fields, and fill in the tables of docs/adding-a-kind.md#a-yandex-kind');
 console.log(`next: npx vitest run ${testPath}`);
 
@@ -61,11 +65,25 @@ export const ${variable} = defineKind({
   noun: '${noun}',
   plural: '${plural}',
   data: 'lost',
+  // Look up the service's roles in Yandex's reference. If an auditor can't read the kind, it needs the service's viewer.
+  // roles: { read: 'auditor', prefixes: ['${command[0]}'] },
   fields: [DESCRIPTION],
   requests: { replacesLabels: true${lacksOperations ? ', lacksOperations: true' : ''} },
   row: z.object(base),
   live: ({ description }) => ({ fields: { description } }),
 });
+`;
+}
+
+function terraformText() {
+  const keys = [
+    `type: '${type}'`,
+    ...(otherTypes.length > 0 ? [`otherTypes: { ${otherTypes.map((other) => `${other}: {}`).join(', ')} }`] : []),
+    ...(lacksImport ? ['lacksImport: true'] : []),
+  ];
+  return `import type { TerraformKind } from '../attributes.ts';
+
+export const terraform: TerraformKind = { ${keys.join(', ')} };
 `;
 }
 

@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nodeInCopy } from '../../support/repository-copy.ts';
 
@@ -15,4 +17,23 @@ test('a Yandex kind as new:kind writes it passes its own test', { timeout: 400_0
   const flags = ['--maxWorkers=1', '--reporter=json', '--testTimeout=240000'];
   const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, ...flags);
   expect(JSON.parse(stdout).numPassedTests).toBe(2);
+});
+
+test('its two files compile only once it states its roles', { timeout: 400_000 }, async () => {
+  const node = nodeInCopy();
+  const { cwd } = await node('scripts/scaffold/new-kind.mjs', 'yandex.redis.cluster');
+  const [kind, terraform] = ['src/providers/yandex/kinds', 'src/providers/yandex/terraform/kinds'];
+  const files = [kind, terraform].map((folder) => `${folder}/redis-cluster.ts`);
+  const config = { extends: './tsconfig.json', files, include: ['src/**/*.d.ts'] };
+  writeFileSync(join(cwd, 'kind.json'), JSON.stringify(config));
+  const compile = () => node('node_modules/typescript/bin/tsc', '-p', 'kind.json');
+
+  expect(readFileSync(join(cwd, terraform, 'redis-cluster.ts'), 'utf8')).toMatch(
+    /type: 'yandex_mdb_redis_cluster',\s+otherTypes: \{ yandex_mdb_redis_cluster_v2: \{\} \}/,
+  );
+  await expect(compile()).rejects.toMatchObject({ stdout: expect.stringContaining("Property 'roles' is missing") });
+
+  const path = join(cwd, kind, 'redis-cluster.ts');
+  writeFileSync(path, readFileSync(path, 'utf8').replace('// roles:', 'roles:'));
+  expect(await compile()).toMatchObject({ stdout: '' });
 });
