@@ -125,8 +125,8 @@ const PRODUCTS: Readonly<Record<string, string>> = {
 };
 
 function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
-  const { isListedByDefault, isGrant, service, subject } = definition;
-  const noun = isListedByDefault ? shortName(definition).replaceAll('_', ' ') : definition.noun;
+  const { hasFrozenPlans, isGrant, service, subject } = definition;
+  const noun = hasFrozenPlans ? shortName(definition).replaceAll('_', ' ') : definition.noun;
   const product = PRODUCTS[service];
   return {
     noun,
@@ -146,7 +146,7 @@ function grantColumns({ child }: KindDefinition): ColumnWords {
 }
 
 function writeTraits(
-  { isListedByDefault, fields, requests, results }: KindDefinition,
+  { hasFrozenPlans, fields, requests, results }: KindDefinition,
   input: readonly InputField[],
 ): Partial<ActionSpec> {
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
@@ -155,7 +155,7 @@ function writeTraits(
   // As on Google, only a secret's own payload may be a literal.
   const refuseLiteral = results.hasPayload ? [] : secrets;
   return {
-    ...(isListedByDefault && modifiers.length === 0 ? {} : { modifiers }),
+    ...(hasFrozenPlans && modifiers.length === 0 ? {} : { modifiers }),
     filePins: fields.filter(({ pinsFile }) => pinsFile).map(fieldKey),
     secretHints: new Map(fields.flatMap((one) => (one.secretHint ? [[one.input.key, one.secretHint]] : []))),
     desiredKeys: Object.fromEntries(fields.map((field) => [field.input.key, desiredKeyOf(field)])),

@@ -102,7 +102,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     // Addresses are left out: they never had this, and a destroy's digest covers why a resource stays.
     dataStateOf: (resourceType, fields) => ({
       deletionGuard:
-        fields['deletion_protection'] === true && !findKind(resourceType)?.isListedByDefault
+        fields['deletion_protection'] === true && !findKind(resourceType)?.hasFrozenPlans
           ? 'deletion_protection'
           : null,
       holdsData: false,

@@ -168,14 +168,17 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
   }
   const { derivedKeys = [] } = traits.input ?? {};
   for (const key of derivedKeys) fieldRules[key] = 'identity';
-  const isListedByDefault = traits.order !== undefined;
+  const isBasic = traits.order !== undefined;
   const keysOf = (matches: (field: Field) => boolean) => fields.filter(matches).map(fieldKey);
   return {
     ...NO_RULES,
     ...traits,
     fields,
-    isListedByDefault,
-    answersWithResource: isListedByDefault,
+    isListedByDefault: isBasic,
+    hasFrozenPlans: isBasic,
+    hasKnownNotFound: isBasic,
+    sharesWrites: !isBasic,
+    answersWithResource: isBasic,
     command: traits.command ?? [traits.service, shortName(traits).replaceAll('_', '-')],
     order: traits.order ?? derivedOrder(traits),
     dependencies: fields.flatMap(({ input, needs }) =>
@@ -194,7 +197,7 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     options: keysOf(({ change }) => change === null),
     hidden: keysOf(({ change }) => change === 'create only'),
     unspecified: keysOf(({ change, isUnspecified }) =>
-      isListedByDefault ? isUnspecified === true : change !== 'create only',
+      isBasic ? isUnspecified === true : change !== 'create only',
     ).concat(derivedKeys),
     changedByHand: keysOf(({ change }) => BY_HAND.includes(change)),
     fieldRules,

@@ -488,11 +488,14 @@ export interface KindSpec<Row> extends KindTraits {
 
 /** A kind with the tables that follow from its fields. */
 export interface KindDefinition extends KindBasics, RuleGroups {
-  /**
-   * One of the six basic kinds, which `inventory` and `import` list by default. Released plans also fix their order,
-   * labels and requests, so rules that would change a digest apply only to the other kinds.
-   */
+  /** `inventory`, `import` and a delete's search for users list it unasked. */
   readonly isListedByDefault: boolean;
+  /** Released plans fix its noun, order, labels and requests, so it gets no rule that would change a digest. */
+  readonly hasFrozenPlans: boolean;
+  /** The words in which `yc` says "not found" are known. For any other kind, its list must agree. */
+  readonly hasKnownNotFound: boolean;
+  /** Other steps may write into it. So its writes wait for theirs, and the read before a write shares no list. */
+  readonly sharesWrites: boolean;
   /** Each write is known to return the resource. For any other kind, a read confirms each command. */
   readonly answersWithResource: boolean;
   /** Set for a kind without labels, which lives inside another resource. */

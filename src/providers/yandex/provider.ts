@@ -137,7 +137,7 @@ function findCreated(yc: Yc, target: Target, nonce: string): Promise<OperationFi
 
 /** The resource that must have no other write meanwhile. A static key's write adds a version to its secret. */
 function occupiedId({ definition, operation: { id, desired } }: YcWrite): string | null {
-  if (!isChild(definition)) return definition.isListedByDefault ? null : id;
+  if (!isChild(definition)) return definition.sharesWrites ? id : null;
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
   return textAt(desired, 'lockbox_id') || (parent?.id ?? null);
 }

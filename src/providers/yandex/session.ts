@@ -107,7 +107,7 @@ function withLeaves(seen: Observation, { declaration }: Target): Observation {
 function needsOwnReads({ readsAlone, purpose, declaration }: Target): boolean {
   if (readsAlone !== true) return false;
   if (purpose === 'delete') return true;
-  return !kindOf(declaration.action.resourceType).isListedByDefault || 'declared_kinds' in declaration.options;
+  return kindOf(declaration.action.resourceType).sharesWrites || 'declared_kinds' in declaration.options;
 }
 
 function unreadable({ declaration }: Target, error: unknown): Unreadable {

@@ -18,6 +18,7 @@ import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { isChild } from '../children/child.ts';
 import { fieldKey, idOfStep } from '../define-kind.ts';
 import { CHANGES, NEEDS_RESTART } from '../inputs/change-modes.ts';
+import type { KindDefinition } from '../kind-types.ts';
 import {
   ownerOptions,
   ownershipLabels,
@@ -136,22 +137,19 @@ function declareResource(draft: ResourceDraft, declaredIds: readonly string[], d
 }
 
 /** Nobody can give `allow_restart` to a step of a shipped module. */
-function hindrancesOf({ fields, hindrances, isMachine }: ResourceDraft['definition'], { module }: Step) {
-  if (!isMachine) return hindrances;
+function hindrancesOf(definition: KindDefinition, { module }: Step) {
   const refusal = module?.isShipped ? CHANGES['by hand'].refusal : NEEDS_RESTART;
-  const stopped = fields
-    .filter(({ change }) => change === 'restart')
-    .map((field) => [fieldKey(field), refusal] as const);
-  return { ...hindrances, ...Object.fromEntries(stopped) };
+  return { ...definition.hindrances, ...forRestartFields(definition, refusal) };
 }
 
-/** Under `allow_restart`, the fields that need a stopped machine change in place. */
-function fieldRulesOf({ definition: { fields, fieldRules }, values }: ResourceDraft): Declaration['fields'] {
-  if (values['allow_restart'] !== true) return fieldRules;
-  const freed = fields
-    .filter(({ change }) => change === 'restart')
-    .map((field) => [fieldKey(field), 'mutable'] as const);
-  return { ...fieldRules, ...Object.fromEntries(freed) };
+/** Under `allow_restart`, the fields that need a stop change in place. */
+function fieldRulesOf({ definition, values }: ResourceDraft): Declaration['fields'] {
+  const { fieldRules } = definition;
+  return values['allow_restart'] === true ? { ...fieldRules, ...forRestartFields(definition, 'mutable') } : fieldRules;
+}
+
+function forRestartFields<const T>({ fields }: KindDefinition, value: T): Record<string, T> {
+  return Object.fromEntries(fields.filter(({ change }) => change === 'restart').map((one) => [fieldKey(one), value]));
 }
 
 /** A key that is the same for all children of one parent. Null for a delete step. */

@@ -168,13 +168,8 @@ export async function readOne(
   const words = await withCloud(yc, getWords(definition, value, by));
   const row = await readDocument(yc, words, subject, { kind: definition.kind, by, value }).catch(
     async (error: unknown) => {
-      // The wording of "not found" is known for the basic kinds only. For the others, their list must agree.
-      if (
-        definition.isListedByDefault ||
-        !(error instanceof YcError) ||
-        error.failure.detail !== OTHER_NOT_FOUND.detail
-      )
-        throw error;
+      const isUnclear = error instanceof YcError && error.failure.detail === OTHER_NOT_FOUND.detail;
+      if (definition.hasKnownNotFound || !isUnclear) throw error;
       const { found, cutOff } = await readList(yc, definition);
       throw cutOff === null && !found.some((one) => one[by] === value) ? new YcError(subject, GONE, words) : error;
     },
