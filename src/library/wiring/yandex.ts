@@ -6,8 +6,8 @@ import { readRecorder } from '../../playbook/files/read-recorder.ts';
 import { ConcurrencyLimit } from '../../providers/kit/concurrency-limit.ts';
 import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
-import type { UserDataPlace } from '../../providers/yandex/machine/user-data-file.ts';
 import type { OpenYandexRequest } from '../../providers/yandex/open-provider.ts';
+import type { CopyPlace } from '../../providers/yandex/private-copy.ts';
 import type { ResolvedExecutable } from '../../providers/yandex/yc/executable.ts';
 import type { EmulatedYc } from '../emulators/yc.ts';
 import { claimOf, removeLeftCopies } from '../system/leftover-temp-files.ts';
@@ -98,7 +98,7 @@ function yandexCloud(context: CloudContext): OpenedCloud {
     auth: emulator || tape?.isReplay ? EMULATOR_AUTH : auth,
     settings,
     credentials: workspace.config.credentials,
-    userData: userDataPlace(context),
+    files: copyPlace(context),
     readOnly,
     fence: context.fence,
     tape,
@@ -119,7 +119,7 @@ function yandexCloud(context: CloudContext): OpenedCloud {
       const { machineFileProblems } = await import('../../providers/yandex/machine/machine-files.ts');
       const { fileProblems } = await import('../../providers/yandex/local-files.ts');
       // An untrusted playbook must not learn which files the caller has.
-      const place = call.flags.untrusted ? null : userDataPlace(context);
+      const place = call.flags.untrusted ? null : copyPlace(context);
       return [
         ...(await machineFileProblems({ declaration, desired: declaration.desired }, place)),
         ...(await fileProblems(declaration, place)),
@@ -138,7 +138,7 @@ async function findYc({ call, workspace, playbooks }: CloudContext): Promise<Res
   return resolveExecutable({ given: call.flags.yc ?? (env['INFRA_YC'] || null), path: env['PATH'], cwd, untrusted });
 }
 
-function userDataPlace({ call: { host, flags, providersFiles }, workspace, playbooks }: CloudContext): UserDataPlace {
+function copyPlace({ call: { host, flags, providersFiles }, workspace, playbooks }: CloudContext): CopyPlace {
   const folders = () => playbooks[0]?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
   return {
     folder: folders()[0] ?? null,

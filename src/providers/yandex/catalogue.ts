@@ -33,7 +33,7 @@ import { checkNames } from './checks/name-checks.ts';
 import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
 import { declaredParent, parentsOf } from './children/identity.ts';
-import { alternativesTo, peerIds, sendsUserData } from './define-kind.ts';
+import { alternativesTo, peerIds } from './define-kind.ts';
 import { emptyingWords } from './deletion/empty-before-delete.ts';
 import { accessOfGrant, grantsOf, memberFields, scopeOf } from './grants.ts';
 import { isReservedLabel } from './inputs/labels.ts';
@@ -371,8 +371,6 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
     const shown = displayObject(desired);
     const words = createWords(definition, shown, {
       labels: { ...ownershipLabels(ownerOf(declaration)), ...specLabel(desired), [NONCE_LABEL]: PLACEHOLDERS.nonce },
-      publicAddress: PLACEHOLDERS.publicAddress(String(shown['address_id'])),
-      userDataPath: sendsUserData(desired) ? PLACEHOLDERS.userData : null,
     });
     const completion = completionWords(declaration, shown, id).map((command) => planned(command));
     return [planned([...words, ...(definition.create.builtInFlags ?? [])], words), ...completion];
@@ -387,7 +385,7 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
     rules: null,
     status: observation.state ?? '',
     restarts: observation.restart !== undefined,
-    hasNat: observation.change.before['nat'] === true,
+    before: observation.change.before,
   };
   const sent = definition.acl?.withPlanned(desired, observation.change.diff) ?? desired;
   const logical = updateWords(declaration, sent, { ...base, labels: {} });

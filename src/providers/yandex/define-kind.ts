@@ -386,7 +386,3 @@ export function changeText({ input, change, file, secret }: Field, kind: KindTra
 export function peerIds({ peers }: KindDefinition, fields: ValueObject): readonly string[] {
   return peers === undefined ? [] : listAt(fields, peers.list).map((item) => textAt(objectOf(item), peers.field));
 }
-
-export function sendsUserData(desired: ValueObject): boolean {
-  return 'user_data_sha256' in desired || 'ssh_public_keys' in desired;
-}

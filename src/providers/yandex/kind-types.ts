@@ -1,5 +1,6 @@
 // The types from which a kind is defined. define-kind.ts has the functions.
 
+import type { UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { Change, Diff } from '../../core/changes/change.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
@@ -22,7 +23,7 @@ import type { EditEffect } from '../kit/edit-effects.ts';
 import type { InputField, Rule } from '../kit/inputs.ts';
 import type { Target } from '../read-records.ts';
 import type { FieldChange, PlannedUpdate, Update, UpdatedStep } from './inputs/change-modes.ts';
-import type { Item, Labels, Live, Removal } from './live-resource.ts';
+import type { Item, Labels, Live, Removal, Watched } from './live-resource.ts';
 
 /** Arguments of `yc`. */
 export type Words = readonly string[];
@@ -30,11 +31,10 @@ export type Words = readonly string[];
 /** The arguments of a create that are not desired fields. */
 export interface CreateExtras {
   readonly labels: Labels;
-  /** The IP address of the dependency that `isUsedByIp`. */
-  readonly publicAddress: string;
-  readonly userDataPath: string | null;
-  /** Left out in a plan, which shows a placeholder. */
-  readonly composePath?: string | null;
+  /** The IP address of the dependency that `isUsedByIp`. A plan lacks this and the next, and shows placeholders. */
+  readonly publicAddress?: string;
+  /** The private copies of its files, by input. */
+  readonly paths?: Readonly<Record<string, string>>;
 }
 
 /** One field of a kind: its input, its `yc` flag, and how it changes. */
@@ -196,10 +196,40 @@ interface KindBasics {
   readonly succession?: Succession;
   /** It keeps its own list of who may use it, beside the roles that grant steps give. */
   readonly acl?: AclRules;
+  /** For a need that no key fits. The hooks that read or write are in `hooks.ts`. */
+  readonly hooks?: CompareHooks;
   /** The edits that interrupt it, can't be undone, or are not in effect at once. */
   readonly effects?: readonly EditEffect[];
   /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */
   readonly fields: readonly Field[];
+}
+
+export interface CompareHooks {
+  /** `applied` has the values that the log has recorded, and `hidden` the keys of the `create only` fields. */
+  readonly compare?: (
+    live: Live,
+    desired: ValueObject,
+    applied: JsonObject,
+    hidden: readonly string[],
+  ) => OwnComparison;
+  /** Wraps the `usual` search for the fields that no step declares. */
+  readonly baseline?: (
+    live: Watched,
+    desired: JsonObject,
+    usual: (live: Watched, desired: JsonObject) => UndeclaredFields,
+  ) => UndeclaredFields;
+}
+
+export interface OwnComparison {
+  readonly observed: Pick<PresentObservation, 'unsentFields' | 'successorNeeds'>;
+  /** The live fields that join `Change.before`, although the step does not declare them. */
+  readonly impliedFields: JsonObject;
+  /** The inputs that `infra-spec` may cover instead of `spec`, where the live fields don't tell. `ids` are logical ids. */
+  formerSpecs(spec: ValueObject, ids: ValueObject): readonly ValueObject[];
+  /** Only the log can tell that the `create only` inputs are unchanged. */
+  readonly trustsLog: boolean;
+  /** The warning for a changed `create only` input. */
+  awaitsReplacement(detail: string): Diagnostic;
 }
 
 /** An access list that has two forms among the fields: a predefined name, or its entries. */

@@ -108,6 +108,12 @@ export interface Live {
   readonly deletionObstacle: { readonly detail: string; readonly isUse: boolean } | null;
 }
 
+/** The parts of a resource that enter its baseline. */
+export type Watched = Pick<
+  Live,
+  'kind' | 'fields' | 'labels' | 'otherSettings' | 'watchedSettings' | 'metadata' | 'isMetadataPresumed'
+>;
+
 export function allUses({ uses, deployments = [] }: Live): readonly string[] {
   return [...uses, ...deployments.flatMap((one) => one.uses)];
 }

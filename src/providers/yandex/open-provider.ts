@@ -4,7 +4,7 @@ import type { JsonObject } from '../../core/values/value.ts';
 import type { CommandRunner, Program } from '../command-runner.ts';
 import { ConcurrencyLimit } from '../kit/concurrency-limit.ts';
 import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider.ts';
-import type { UserDataPlace } from './machine/user-data-file.ts';
+import type { CopyPlace } from './private-copy.ts';
 import { checkVersion, createYandexProvider, createYandexReader, type YandexOptions } from './provider.ts';
 import { type CommandTrees, readTrees } from './yc/command-versions.ts';
 import {
@@ -31,7 +31,7 @@ export interface OpenYandexRequest {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** The IAM token of a job that `infra ci` has signed in. */
   readonly jobToken?: (() => string) | undefined;
-  readonly userData: UserDataPlace;
+  readonly files: CopyPlace;
   /** Kills running commands. */
   readonly signal: AbortSignal;
   /** Refuses every command that could write. */
@@ -82,8 +82,8 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
   if ('why' in found) return found;
   const shared = fewReadsAtOnce(request.readOnly ? readOnlyRunner(found) : found, request.allReads);
   const runner = fewReadsAtOnce(shared, new ConcurrencyLimit(() => READS_IN_A_FOLDER));
-  const { userData, fence, tape, sleep, mutex } = request;
-  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape, sleep, mutex }) };
+  const { files, fence, tape, sleep, mutex } = request;
+  return { kind: 'open', provider: providerOf({ runner, settings, profile, files, fence, tape, sleep, mutex }) };
 }
 
 async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {

@@ -15,10 +15,11 @@ import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
 import { withArticle } from './define-kind.ts';
 import { isPerson } from './grants.ts';
+import { hooksOf } from './hooks.ts';
 import { surveyNamed } from './import/survey-folder.ts';
 import type { KindDefinition } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
-import type { UserDataPlace } from './machine/user-data-file.ts';
+import type { CopyPlace } from './private-copy.ts';
 import { Search } from './read/find-resource.ts';
 import { openSessionWithAhead } from './read/read-ahead.ts';
 import { readsOfStep } from './read/related-folders.ts';
@@ -37,7 +38,7 @@ import { readOperation } from './yc/operations.ts';
 import { listAll, openReads, type Reads, readFolder, readOne, type Yc } from './yc/reads.ts';
 
 export interface YandexOptions extends Yc {
-  readonly userData: UserDataPlace;
+  readonly files: CopyPlace;
   /** By default the system's clock. */
   readonly sleep?: Sleep | undefined;
   /** The providers of a run share it, because steps of several folders may write into one resource. */
@@ -94,7 +95,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
   const mutex = yc.mutex ?? new KeyedMutex();
   const caller = lazily(() => readCaller(yc));
   const carryOut = (write: YcWrite, hooks: Partial<WriteHooks>) =>
-    mutex.runExclusive(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
+    mutex.runExclusive(occupiedId(write), hooks, () => write.run(change));
   return {
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
@@ -142,15 +143,15 @@ function occupiedId({ definition, operation: { id, desired } }: YcWrite): string
   return textAt(desired, 'lockbox_id') || (parent?.id ?? null);
 }
 
-function change(write: YcWrite, userData: UserDataPlace): Promise<WriteResult> {
+function change(write: YcWrite): Promise<WriteResult> {
   const { definition, operation } = write;
   if (!operation.isRollback && !isKnown(operation.desired))
     throw blockedFailure('unknown_value', 'An input of the step is still unknown; nothing was sent.');
   if (operation.change === 'move' || operation.change === 'undelete')
     throw failure('UNSUPPORTED', `Yandex Cloud has no ${operation.change} of ${withArticle(definition)}.`);
   if (isChild(definition)) return writeChild(write, definition);
-  if (operation.change === 'create') return create(write, userData);
-  return operation.change === 'update' ? update(write) : remove(write);
+  const writes = { create, update, delete: remove, ...hooksOf(definition.kind) };
+  return writes[operation.change](write);
 }
 
 /** Null if the program is a `yc`. Needs no profile and no network. */

@@ -11,23 +11,21 @@ import type { ReadSession } from '../lifecycle-provider.ts';
 import type { Target } from '../read-records.ts';
 import { actionNamed, BASIC_KINDS, kindOf } from './actions.ts';
 import { yandexCatalogue } from './catalogue.ts';
-import { assessCreate, assessDelete, assessUpdate } from './checks/assess-write.ts';
+import { assessWrite, type Lookup } from './checks/assess-write.ts';
 import { waitingEdit } from './checks/edit-effects.ts';
 import { checkGuard } from './checks/guard.ts';
 import { assessChild } from './children/assess-write.ts';
 import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
+import { hooksOf } from './hooks.ts';
 import type { AclRules } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
-import { fillErrors, withFileVersions } from './machine/machine-files.ts';
-import { withMetadata } from './machine/metadata.ts';
-import type { YcWithFiles } from './machine/user-data-file.ts';
 import { urnOfLive } from './ownership-labels.ts';
+import type { YcWithFiles } from './private-copy.ts';
 import { leavesOf } from './read/changed-values.ts';
 import { compare, undeclaredOf } from './read/compare.ts';
 import { NameTaken, Search } from './read/find-resource.ts';
 import { withLoggedVariables, withVersion } from './read/hidden-variables.ts';
-import { withAddress } from './read/machine-address.ts';
 import { readinessOf } from './read/readiness.ts';
 import { isMissing, readsOfStep } from './read/related-folders.ts';
 import { withStaleVersions } from './read/secret-versions.ts';
@@ -48,7 +46,7 @@ export function openSession(yc: YcWithFiles, reads = openReads(yc)): ReadSession
   };
   return {
     resolve: (target) =>
-      withFileVersions(target.declaration, withResets(target), yc.userData).then(
+      resolve(target, yc).then(
         (desired) => ({ kind: 'resolved', desired }),
         (error: unknown) => ({ kind: 'failed', why: about(target.declaration, causeOf(error)) }),
       ),
@@ -76,6 +74,11 @@ export function openSession(yc: YcWithFiles, reads = openReads(yc)): ReadSession
     isMissing: ({ resourceType, name }) => isMissing(kindOf(resourceType), name, reads),
     checkGuard: (guard, places) => checkGuard(guard, places, reads),
   };
+}
+
+async function resolve(target: Target, { files }: YcWithFiles): Promise<ValueObject> {
+  const [{ declaration }, desired] = [target, withResets(target)];
+  return (await hooksOf(declaration.action.resourceType).resolve?.(declaration, desired, files)) ?? desired;
 }
 
 /** Adds the default of each `isResetIfDropped` field that the stack has applied, and that the step no longer declares. */
@@ -115,12 +118,6 @@ function unreadable({ declaration }: Target, error: unknown): Unreadable {
   return { kind: 'unreadable', why, ...(error instanceof NameTaken ? { takenBy: urnOfLive(error.holder) } : {}) };
 }
 
-/** One step's reads. `live` finds its resource, and reads it once. It is not for a child. */
-interface Lookup {
-  readonly reads: Reads;
-  live(): Promise<Live | null>;
-}
-
 function lookupOf(target: Target, shared: Reads): Lookup {
   const reads = readsOfStep(shared, target);
   return { reads, live: lazily(() => findLive(target, reads)) };
@@ -135,10 +132,8 @@ async function findLive(target: Target, reads: Reads): Promise<Live | null> {
   if (found === null) return null;
   if (found.status === 'DELETING' && target.purpose !== 'delete' && !found.isDeleted)
     throw failure('CONFLICT', `The ${definition.noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
-  const whole = await withAddress(await reads.whole(definition, found), target, reads);
-  return definition.requests.hasMetadata
-    ? await withMetadata(whole, target, reads.yc)
-    : withLoggedVariables(whole, target);
+  const whole = withLoggedVariables(await reads.whole(definition, found), target);
+  return (await hooksOf(definition.kind).afterRead?.(whole, target, reads)) ?? whole;
 }
 
 function isBeingCreated(target: Target): boolean {
@@ -180,24 +175,12 @@ function compareWithAcl(acl: AclRules, live: Live, target: Target) {
   return { ...compared, undeclared, pendingRemovals, warnings: [...compared.warnings, ...warnings] };
 }
 
-async function assess(
-  write: Write,
-  target: Target,
-  { reads, live: find }: Lookup,
-  { userData }: YcWithFiles,
-): Promise<Assessment> {
+async function assess(write: Write, target: Target, lookup: Lookup, { files }: YcWithFiles): Promise<Assessment> {
   const definition = kindOf(target.declaration.action.resourceType);
   // The cloud has accepted this create, and its resource would count as an obstacle to itself.
   if (isBeingCreated(target)) return NO_OBJECTION;
-  if (isChild(definition)) return await assessChild(definition, write, target, reads);
-  // A result may spoil a file, and a replacement must learn that before it deletes the machine.
-  const obstacles = write.kind === 'delete' ? [] : await fillErrors(target, userData);
-  if (obstacles.length > 0) return { obstacles, warnings: [] };
-  if (write.kind === 'create') return await assessCreate(write.replaces, target, reads);
-  const live = await find();
-  if (live === null) throw failure('STALE', `The ${definition.noun} ${write.live.id} is gone.`, 'Plan again.');
-  if (write.kind === 'update') return await assessUpdate(live, write.live.change, target, reads);
-  return await assessDelete(live, target, reads);
+  if (isChild(definition)) return await assessChild(definition, write, target, lookup.reads);
+  return await assessWrite(write, target, lookup, files);
 }
 
 async function read(declaration: Declaration, desired: ValueObject, reads: Reads): Promise<Json> {

@@ -1,10 +1,10 @@
 // The obstacles and losses that a write would meet. children/assess-write.ts does the same for a resource without labels.
 
 import type { Change } from '../../../core/changes/change.ts';
-import { type Diagnostic, diagnosticsOf } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { failureOf, readinessErrors } from '../../../core/steps/readiness.ts';
-import { type Assessment, bySeverity } from '../../../core/steps/write-assessment.ts';
+import { type Assessment, bySeverity, type Write } from '../../../core/steps/write-assessment.ts';
 import { mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
@@ -12,9 +12,11 @@ import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/d
 import { furtherUsers } from '../deletion/users-outside-run.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
+import { readNewAddress, whyAddressIsHeld } from '../machine/address-reads.ts';
+import { fillErrors } from '../machine/machine-files.ts';
 import { lostAddress, lostAddressParts } from '../machine/public-address.ts';
+import type { CopyPlace } from '../private-copy.ts';
 import { Search } from '../read/find-resource.ts';
-import { readNewAddress, whyAddressIsHeld } from '../read/machine-address.ts';
 import { readinessOf } from '../read/readiness.ts';
 import { listInStack } from '../read/related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
@@ -24,12 +26,31 @@ import { readClaims } from './exclusive-uses.ts';
 import { lostGrants } from './lost-grants.ts';
 import { triggersLeftBehind } from './tagged-versions.ts';
 
-/** The resource that the create `replaces` is deleted first, so it is no obstacle. */
-export async function assessCreate(
-  replaces: PresentObservation | null,
+/** One step's reads. `live` finds its resource, and reads it once. It is not for a child. */
+export interface Lookup {
+  readonly reads: Reads;
+  live(): Promise<Live | null>;
+}
+
+export async function assessWrite(
+  write: Write,
   target: Target,
-  reads: Reads,
+  { reads, live: find }: Lookup,
+  files: CopyPlace,
 ): Promise<Assessment> {
+  const { noun } = kindOf(target.declaration.action.resourceType);
+  // A result may spoil a file, and a replacement must learn that before it deletes the machine.
+  const obstacles = write.kind === 'delete' ? [] : await fillErrors(target, files);
+  if (obstacles.length > 0) return { obstacles, warnings: [] };
+  if (write.kind === 'create') return await assessCreate(write.replaces, target, reads);
+  const live = await find();
+  if (live === null) throw failure('STALE', `The ${noun} ${write.live.id} is gone.`, 'Plan again.');
+  if (write.kind === 'update') return await assessUpdate(live, write.live.change, target, reads);
+  return await assessDelete(live, target, reads);
+}
+
+/** The resource that the create `replaces` is deleted first, so it is no obstacle. */
+async function assessCreate(replaces: PresentObservation | null, target: Target, reads: Reads): Promise<Assessment> {
   const { create } = kindOf(target.declaration.action.resourceType);
   const search = new Search(reads, target);
   const resource = objectOf(replaces?.resource);
@@ -51,7 +72,7 @@ export async function assessCreate(
   };
 }
 
-export async function assessUpdate(live: Live, change: Change, target: Target, reads: Reads): Promise<Assessment> {
+async function assessUpdate(live: Live, change: Change, target: Target, reads: Reads): Promise<Assessment> {
   const { blocker, exclusiveUses } = (await readClaims(target, live, reads)) ?? {};
   const namesakes = await new Search(reads, target).renameBlockers(live).catch(diagnosticsOf);
   const found = blocker ?? (await misfit(live, target, reads));
@@ -77,7 +98,7 @@ async function addressFindings(live: Live, { diff, refusals }: Change, target: T
   return refusals.length > 0 ? [] : lostAddress(live, target.desired, Object.keys(diff));
 }
 
-export async function assessDelete(live: Live, target: Target, reads: Reads): Promise<Assessment> {
+async function assessDelete(live: Live, target: Target, reads: Reads): Promise<Assessment> {
   const definition = kindOf(live.kind);
   const blockers = await deletionBlockers(live, target, reads).catch(diagnosticsOf);
   const held = await heldWarnings(live, target, reads);

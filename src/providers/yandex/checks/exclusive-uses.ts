@@ -6,8 +6,8 @@ import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { without } from '../inputs/fields.ts';
 import type { Live } from '../live-resource.ts';
+import { withAbandonedHolder } from '../machine/address-reads.ts';
 import { isStrangers } from '../ownership-labels.ts';
-import { withAbandonedHolder } from '../read/machine-address.ts';
 import { listInStack } from '../read/related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
 

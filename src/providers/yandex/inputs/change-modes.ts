@@ -5,6 +5,8 @@ import type { Live, LiveRule } from '../live-resource.ts';
 
 export const NEEDS_RESTART = advice`can only be changed while the machine is stopped: set ${stepEdit(ALLOW_RESTART)} beside input, or keep the live value`;
 
+export const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replacement: { lead: 'Or' } };
+
 /** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
 export const CHANGES = {
   'in place': { rule: 'mutable', text: 'changed in place' },
@@ -60,18 +62,16 @@ export interface Update {
   /** Null in a plan, which does not know the rules' ids. */
   readonly rules: readonly LiveRule[] | null;
   readonly status: string;
-  /** The plan has shown that the machine is stopped and started again. */
+  /** The plan has shown that the resource is stopped and started again. */
   readonly restarts: boolean;
-  /** The machine's first interface has a public address. `actual` says so only if the step declares `nat`. */
-  readonly hasNat?: boolean;
-  /** The IP of a changed `address_id`. Left out in a plan, which shows a placeholder. */
-  readonly reservedIp?: string | undefined;
+  /** See `Change.before`. Unlike `actual`, it may have fields that the step only implies. */
+  readonly before?: JsonObject;
   /** The live settings that the step does not declare. A command that would reset one of them sends it again. */
   readonly otherSettings?: JsonObject | undefined;
 }
 
 /** An update as a plan knows it. `changed` has the keys of the fields that differ. */
-export interface PlannedUpdate extends Pick<Update, 'changes'> {
+export interface PlannedUpdate extends Pick<Update, 'changes' | 'restarts'> {
   readonly live: Live;
   readonly desired: ValueObject;
   readonly changed: readonly string[];

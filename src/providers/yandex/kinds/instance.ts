@@ -35,8 +35,9 @@ import { computeName } from '../inputs/names.ts';
 import { checkDiskCount, checkMachineSize, MACHINE_PLATFORM_IDS, MACHINE_SUMMARY } from '../inputs/platforms.ts';
 import type { CreateExtras, LinkedStep, Words } from '../kind-types.ts';
 import { AUTO_DELETED } from '../live-resource.ts';
+import { MACHINE_HOOKS, restartWarning } from '../machine/comparison.ts';
 import { COMPOSE_OFFSETS, PASS_SECRET_ID, VARIABLES, variablesField } from '../machine/file-variables.ts';
-import { keptLogins, lastLoginLost } from '../machine/logins.ts';
+import { keptLogins, lastLoginLost, sendsUserData } from '../machine/logins.ts';
 import {
   ADD_ADDRESS,
   ADDRESS_FIELDS,
@@ -275,7 +276,12 @@ export const instance = defineKind({
   },
   update: {
     commands: updateCommands,
-    notes: (update) => [...detachedWhileRunning(update), ...strandedGpus(update), ...lastLoginLost(update)],
+    notes: (update) => [
+      ...detachedWhileRunning(update),
+      ...strandedGpus(update),
+      ...lastLoginLost(update),
+      ...restartWarning(update),
+    ],
   },
   traits: {
     takesOthersAlong: true,
@@ -293,6 +299,7 @@ export const instance = defineKind({
     input: (input, linked) =>
       omit(withoutUsualOptions(input), ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
   },
+  hooks: MACHINE_HOOKS,
   row,
   live: (found) => {
     const interfaces = found.network_interfaces;
@@ -417,23 +424,23 @@ function interfaceFlags(desired: JsonObject, { publicAddress }: CreateExtras): W
     'subnet-id': desired['subnet_id'],
     'ipv4-address': desired['ipv4_address'],
     'nat-ip-version': isReserved || desired['nat'] === true ? 'ipv4' : undefined,
-    'nat-address': isReserved ? publicAddress : undefined,
+    'nat-address': isReserved
+      ? (publicAddress ?? PLACEHOLDERS.publicAddress(String(desired['address_id'])))
+      : undefined,
     'security-group-ids': groups.length === 0 ? undefined : groups,
   });
   return ['--network-interface', settings];
 }
 
 /** Public images read only the first key of `ssh-keys`, so `ssh_public_keys` go into the user data as well. */
-function metadataFlags(
-  desired: JsonObject,
-  { userDataPath, composePath = PLACEHOLDERS.composeFile }: CreateExtras,
-): Words {
+function metadataFlags(desired: JsonObject, { paths }: CreateExtras): Words {
+  const { user_data_file = PLACEHOLDERS.userData, docker_compose_file = PLACEHOLDERS.composeFile } = paths ?? {};
   const key = desired['ssh_public_key'] ?? listAt(desired, 'ssh_public_keys')[0];
   const user = desired['ssh_username'] ?? DEFAULT_USER;
   const items = [...(key === undefined ? [] : [['ssh-keys', `${user}:${key}`] as const]), ...switchItems(desired)];
   const files = [
-    ...(userDataPath === null ? [] : [['user-data', userDataPath] as const]),
-    ...('docker_compose_sha256' in desired ? [[COMPOSE_ITEM, composePath] as const] : []),
+    ...(sendsUserData(desired) ? [['user-data', user_data_file] as const] : []),
+    ...('docker_compose_sha256' in desired ? [[COMPOSE_ITEM, docker_compose_file] as const] : []),
   ];
   return [
     ...(items.length === 0 ? [] : ['--metadata', pairsArgument(items)]),

@@ -57,3 +57,7 @@ export function lastLoginLost({ desired, changed }: PlannedUpdate): readonly Dia
     }),
   ];
 }
+
+export function sendsUserData(desired: ValueObject): boolean {
+  return 'user_data_sha256' in desired || 'ssh_public_keys' in desired;
+}

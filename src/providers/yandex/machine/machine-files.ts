@@ -4,15 +4,15 @@ import { type Diagnostic, diagnostic, isError, throwErrors } from '../../../core
 import type { Declaration, InputProblem } from '../../../core/steps/action-spec.ts';
 import { mapAt, omit, sha256Hex, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
-import { sendsUserData } from '../define-kind.ts';
 import { SPEC_LABEL } from '../live-resource.ts';
 import { FileError, readLocalFile } from '../local-files.ts';
+import type { CopyPlace } from '../private-copy.ts';
 import { withSpec } from '../read/spec.ts';
 import { cloudConfig } from './cloud-config.ts';
 import { composeFile } from './compose.ts';
 import { type CheckedText, type Flaw, inLines, linesWith } from './file-checks.ts';
 import { COMPOSE_OFFSETS, filled, offsetsOf, VARIABLES, versionOf } from './file-variables.ts';
-import type { UserDataPlace } from './user-data-file.ts';
+import { sendsUserData } from './logins.ts';
 
 export interface MachineFile {
   readonly noun: string;
@@ -39,7 +39,7 @@ export const COMPOSE: MachineFile = {
   check: composeFile,
 };
 
-const FILES = [USER_DATA, COMPOSE];
+export const FILES = [USER_DATA, COMPOSE];
 
 /** The declaration has the digests as the playbook wrote them, and `desired` has the results that are known by now. */
 interface Machine {
@@ -58,10 +58,7 @@ const TOO_LARGE: Flaw = {
 const SEPARATORS = /[,=[\]{}"'`$\\\p{C}\p{Zl}\p{Zp}]/u;
 
 /** All errors and warnings of a machine's files. Without a place, as for an untrusted playbook, none is opened. */
-export async function machineFileProblems(
-  machine: Machine,
-  place: UserDataPlace | null,
-): Promise<readonly InputProblem[]> {
+export async function machineFileProblems(machine: Machine, place: CopyPlace | null): Promise<readonly InputProblem[]> {
   if (place === null)
     return FILES.filter(({ input }) => input in machine.declaration.options).map((file) =>
       problem([file.input], `${subjectOf(file, machine)} is not opened for an untrusted playbook.`, 'FILE_NOT_READ'),
@@ -71,12 +68,12 @@ export async function machineFileProblems(
 }
 
 /** The errors that the variables' present values cause. */
-export async function fillErrors(machine: Machine, place: UserDataPlace): Promise<readonly Diagnostic[]> {
+export async function fillErrors(machine: Machine, place: CopyPlace): Promise<readonly Diagnostic[]> {
   return VARIABLES in machine.desired ? errorsAmong(await machineFileProblems(machine, place)) : [];
 }
 
 /** The text for the file's private copy. Throws DiagnosticError, which never quotes the file. */
-export async function contentToSend(file: MachineFile, machine: Machine, place: UserDataPlace): Promise<string> {
+export async function contentToSend(file: MachineFile, machine: Machine, place: CopyPlace): Promise<string> {
   const { content, problems } = await check(file, machine, place);
   throwErrors(errorsAmong(problems));
   return content;
@@ -86,7 +83,7 @@ export async function contentToSend(file: MachineFile, machine: Machine, place: 
 export async function withFileVersions(
   declaration: Declaration,
   desired: ValueObject,
-  place: UserDataPlace,
+  place: CopyPlace,
 ): Promise<ValueObject> {
   const files = FILES.filter(({ input }) => input in declaration.options);
   if (!(VARIABLES in desired) || files.length === 0) return desired;
@@ -102,7 +99,7 @@ export async function withFileVersions(
   return SPEC_LABEL in labels ? withSpec(declaration, { ...versioned, labels: omit(labels, [SPEC_LABEL]) }) : versioned;
 }
 
-async function check(file: MachineFile, machine: Machine, place: UserDataPlace) {
+async function check(file: MachineFile, machine: Machine, place: CopyPlace) {
   const { text, problems } = await read(file, machine, place);
   if (SEPARATORS.test(place.tempFolder)) {
     const detail = `The ${file.noun} is copied to TMPDIR, whose path has a character that yc reads as a separator.`;
@@ -118,7 +115,7 @@ async function check(file: MachineFile, machine: Machine, place: UserDataPlace) 
 async function read(
   file: MachineFile,
   machine: Machine,
-  place: UserDataPlace,
+  place: CopyPlace,
 ): Promise<{ text?: string; problems: InputProblem[] }> {
   const { options, desired, address } = machine.declaration;
   // `ssh_public_keys` make user data without a file.

@@ -1,12 +1,12 @@
 // The public address of a machine's first interface. `nat` says whether it has one, and `address_id` which one.
 
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import type { JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
+import type { ValueObject } from '../../../core/values/value.ts';
 import { type DangerRule, externalAddress } from '../../kit/dangers.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Update } from '../inputs/change-modes.ts';
 import type { Words } from '../kind-types.ts';
-import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
+import type { Live } from '../live-resource.ts';
 
 export const ADDRESS_FIELDS = ['address_id', 'nat'];
 export const [REMOVE_ADDRESS, ADD_ADDRESS] = ['remove-one-to-one-nat', 'add-one-to-one-nat'];
@@ -24,17 +24,13 @@ export function removesAddress(desired: ValueObject, changed: readonly string[])
   return changed.includes('address_id' in desired ? 'address_id' : 'nat');
 }
 
-/** Each command as its verb and flags. An unknown `nat` is planned as the opposite of the live one. */
-export function addressCommands({ desired, changed, hasNat = false, reservedIp }: Update): readonly Words[] {
+/** Each command as its verb and flags. The write fills in the IP. An unknown `nat` is planned as the opposite of the live one. */
+export function addressCommands({ desired, changed, before }: Update): readonly Words[] {
+  const hasNat = before?.['nat'] === true;
   const removal = hasNat && removesAddress(desired, Object.keys(changed)) ? [[REMOVE_ADDRESS, ...FIRST_INTERFACE]] : [];
   if (!('address_id' in changed)) return 'nat' in changed && !hasNat ? [[ADD_ADDRESS, ...FIRST_INTERFACE]] : removal;
-  const ip = reservedIp ?? PLACEHOLDERS.publicAddress(String(changed['address_id']));
+  const ip = PLACEHOLDERS.publicAddress(String(changed['address_id']));
   return [...removal, [ADD_ADDRESS, ...FIRST_INTERFACE, '--nat-address', ip]];
-}
-
-/** A step declares one of the two fields, but its commands, dangers, uses and price depend on both. */
-export function impliedByNat({ address }: NonNullable<Live['nat']>): JsonObject {
-  return { nat: true, ...(address && { address_id: address.id }) };
 }
 
 export function isDynamic({ watchedSettings }: Live): boolean {
@@ -79,26 +75,4 @@ function fateOf(address: Live | undefined): string {
   return isDynamic(address)
     ? 'That address is dynamic, so it is gone for good.'
     : 'That address stays reserved until it is deleted.';
-}
-
-const STAYS_RESERVED = {
-  reason: 'nat: true accepts any public address, so the machine keeps its reserved one.',
-  remedy: 'For a dynamic one, first apply nat: false.',
-};
-
-/** See `unsentFields`. Either input takes the place of the other. */
-export function unsentOfAddress(desired: ValueObject) {
-  return { nat: null, address_id: desired['nat'] === true && !('address_id' in desired) ? STAYS_RESERVED : null };
-}
-
-/** The inputs for the address that the label `infra-spec` may cover. A dependency enters it by its logical id. */
-export function formerAddressInputs({ nat }: Live, declared: Value | undefined): readonly ValueObject[] {
-  const logicalIds = [nat?.address?.labels[RESOURCE_LABEL], declared].filter((id) => id !== undefined);
-  const reserved = logicalIds.flatMap((address_id) => [{ address_id }, { address_id, nat: true }]);
-  return [{ nat: false }, { nat: true }, ...reserved];
-}
-
-/** Whether the step's inputs for the address differ from the `applied` ones. */
-export function editsAddress(applied: JsonObject, desired: ValueObject): boolean {
-  return ADDRESS_FIELDS.some((field) => applied[field] !== desired[field]);
 }

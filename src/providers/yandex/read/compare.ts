@@ -1,9 +1,8 @@
 // Compares a live resource with its step.
 
-import { type FindUndeclared, isEmptyMark } from '../../../core/changes/baseline.ts';
+import { type FindUndeclared, isEmptyMark, type UndeclaredFields } from '../../../core/changes/baseline.ts';
 import type { Diff } from '../../../core/changes/change.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
-import { USED_AT_CREATION } from '../../../core/changes/edits-since-apply.ts';
 import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import { listedLateFields } from '../../../core/changes/late-fields.ts';
 import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
@@ -32,20 +31,10 @@ import { changeOfFields, undeclaredAmong } from '../../kit/build-change.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual, usualAt } from '../define-kind.ts';
+import { KEEP_OR_REPLACE } from '../inputs/change-modes.ts';
 import { isReservedLabel, unsendableLabels } from '../inputs/labels.ts';
-import { declaredItems, METADATA_ITEMS } from '../inputs/machine-settings.ts';
-import type { Field } from '../kind-types.ts';
-import { type Live, SPEC_LABEL } from '../live-resource.ts';
-import { COMPOSE_OFFSETS, VARIABLES } from '../machine/file-variables.ts';
-import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from '../machine/logins.ts';
-import { withKeyRing } from '../machine/metadata.ts';
-import {
-  ADDRESS_FIELDS,
-  editsAddress,
-  formerAddressInputs,
-  impliedByNat,
-  unsentOfAddress,
-} from '../machine/public-address.ts';
+import type { Field, KindDefinition, OwnComparison } from '../kind-types.ts';
+import { type Live, SPEC_LABEL, type Watched } from '../live-resource.ts';
 import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
 import { undoOf } from '../watching/undo-drift.ts';
 import { withoutCredentials } from './credentials.ts';
@@ -78,9 +67,11 @@ export function compare(
   | 'successorNeeds'
 > {
   const { declaration, desired } = target;
-  const { fields, noun, hidden, input, acl } = kindOf(live.kind);
+  const definition = kindOf(live.kind);
+  const { fields, noun, hidden, input, acl, hooks } = definition;
+  const own = hooks?.compare?.(live, desired, objectOf(target.recorded), hidden);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
-  const state = hiddenState(live, target);
+  const state = hiddenState(live, target, own);
   // The live label is left as it is, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
   const known = [displayObject(desired), target.recorded ?? null];
@@ -97,7 +88,7 @@ export function compare(
   const change = adopted?.change ?? changeOfFields({ declaration, desired }, actual, normalized);
   const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
   const restart = restartOf(live, target, Object.keys(change.diff));
-  const notes = updateNotesOf(live, desired, Object.keys(change.diff));
+  const notes = updateNotesOf(live, desired, Object.keys(change.diff), restart === 'needed');
   const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
   const isOfRestart = (key: string) => fields.some((field) => field.change === 'restart' && fieldKey(field) === key);
   const warnings: string[] = [];
@@ -111,7 +102,7 @@ export function compare(
     furtherResets: () => furtherResets(live, target, outgrown),
     change: {
       ...(acl?.withReplaced(change, live) ?? change),
-      ...(live.nat && { before: { ...impliedByNat(live.nat), ...change.before } }),
+      ...(own && { before: { ...own.impliedFields, ...change.before } }),
       fixed: [...hiddenFields, ...change.fixed],
       refusals: refusal === undefined ? [] : [refusal],
       ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
@@ -119,17 +110,16 @@ export function compare(
     },
     warnings: [
       ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
-      ...(state === 'changed' ? [awaitsReplacement(live, target)] : []),
+      ...(state === 'changed' ? [awaitsReplacement(definition, own)] : []),
       ...live.warnings,
       ...Object.keys(outgrown).map((key) =>
         diagnostic('FIELD_MOVED', `Autoscaling has raised ${key} to ${live.fields[key]}, and infra keeps that.`),
       ),
       ...notes.filter((note) => !isError(note)),
-      ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
       ...(restart === 'interrupted' ? [unfinishedRestart()] : []),
     ],
     ...(restart === null ? {} : { restart }),
-    ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target), successorNeeds: NEEDS_NEW_DISK }),
+    ...own?.observed,
     ...(adopted && { asRecorded: adopted.recorded }),
   };
 }
@@ -154,27 +144,9 @@ function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
     : { ...applied, labels: { ...objectOf(applied['labels']), [SPEC_LABEL]: digest } };
 }
 
-const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replacement: { lead: 'Or' } };
-
-/** A file's version stands for its variables. `awaitsReplacement` has the remedy for a removed key. */
-function unsentOfMachine({ recorded, desired }: Compared) {
-  const logins = losesKey(objectOf(recorded), desired) ? LOGIN_INPUTS : [];
-  const kept = logins.map((key) => [key, { ...USED_AT_CREATION, remedy: 'The old key still works.' }] as const);
-  return { [VARIABLES]: null, [COMPOSE_OFFSETS]: null, ...unsentOfAddress(desired), ...Object.fromEntries(kept) };
-}
-
-function awaitsReplacement({ kind }: Live, { recorded, desired }: Compared): Diagnostic {
-  const { noun, hidden, isMachine, input } = kindOf(kind);
+function awaitsReplacement({ noun, input }: KindDefinition, own: OwnComparison | undefined): Diagnostic {
   const detail = `This ${noun} was created with another ${input.hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
-  if (!isMachine) return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
-  if (losesKey(objectOf(recorded), desired)) return diagnostic('ACTION_NEEDED', detail, { hint: REVOKE_KEY });
-  const applied = objectOf(recorded);
-  // The user data may have lost a key.
-  if (hidden.some((key) => !jsonEquals(applied[key], desired[key])))
-    return diagnostic('ACTION_NEEDED', `${detail} ${REVOKE_KEY}`, KEEP_OR_REPLACE);
-  // An apply has recorded the edit, which may have removed a key.
-  const forUserData = desired['user_data_sha256'] != null && { replacement: { lead: 'For new user data alone,' } };
-  return diagnostic('ACTION_NEEDED', detail, { hint: CHANGE_KEY, ...forUserData });
+  return own?.awaitsReplacement(detail) ?? diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
 }
 
 /** The declared sizes that the cloud's autoscaling has left behind. Such a size is only the least one. */
@@ -183,12 +155,17 @@ function outgrownSizes({ fields, autoscaled = [] }: Live, desired: ValueObject):
   return Object.fromEntries(sizes.filter(([key, size]) => key in desired && size < Number(fields[key])));
 }
 
-function updateNotesOf(live: Live, desired: ValueObject, changed: readonly string[]): readonly Diagnostic[] {
+function updateNotesOf(
+  live: Live,
+  desired: ValueObject,
+  changed: readonly string[],
+  restarts: boolean,
+): readonly Diagnostic[] {
   const { fields, update } = kindOf(live.kind);
   const changes = (change: Field['change']) =>
     fields.some((field) => field.change === change && changed.includes(fieldKey(field)));
   const ofLabels = changed.includes('labels') ? unsendableLabels(live.labels, desired) : [];
-  return [...ofLabels, ...(update.notes?.({ live, desired, changed, changes }) ?? [])];
+  return [...ofLabels, ...(update.notes?.({ live, desired, changed, changes, restarts }) ?? [])];
 }
 
 /**
@@ -213,76 +190,74 @@ function hasBaseline({ history }: Compared): boolean {
   return history?.memory?.baseline !== undefined;
 }
 
-/** For the baseline: the fields that a step can set, the other settings, other people's labels, and a machine's metadata. */
-export function undeclaredOf(
-  live: Pick<
-    Live,
-    'kind' | 'fields' | 'labels' | 'otherSettings' | 'watchedSettings' | 'metadata' | 'isMetadataPresumed'
-  >,
+/** For the baseline: the fields that a step can set, the other settings, other people's labels, and `metadata`. */
+export function undeclaredOf(live: Watched, watched?: (desired: JsonObject) => JsonObject): FindUndeclared {
+  const { baseline } = kindOf(live.kind).hooks ?? {};
+  return (desired) => {
+    const usual = (resource: Watched, declared: JsonObject) => undeclaredFields(resource, declared, watched);
+    return (baseline ?? usual)(live, objectOf(desired), usual);
+  };
+}
+
+function undeclaredFields(
+  live: Watched,
+  desired: JsonObject,
   watched?: (desired: JsonObject) => JsonObject,
-): FindUndeclared {
+): UndeclaredFields {
   const { kind, fields, labels, metadata, watchedSettings = {} } = live;
   const late = listedLateFields('yandex', kind);
-  return (desired) => {
-    const { fields: all, acl } = kindOf(kind);
-    // A list of ids shows the same as the field of one id, so only one of them is watched.
-    const listed = all.filter(({ input }) => input.key in objectOf(desired)).map(({ isListOf }) => isListOf);
-    // A step that declares such an input now has made the read look it up. No baseline has it.
-    const assigned = unwatchedParts(live, objectOf(desired)).map(({ path }) => path);
-    const settable = all.filter(
-      (field) =>
-        field.change !== null &&
-        !assigned.includes(fieldKey(field)) &&
-        field.isListOf === undefined &&
-        fieldKey(field) in fields &&
-        !(fieldKey(field) in METADATA_ITEMS) &&
-        !listed.includes(fieldKey(field)),
-    );
-    const values = settable.map((field) => {
-      const value = isUsual(field, fields) ? null : (fields[fieldKey(field)] ?? null);
-      return [fieldKey(field), mayBeSecret(field, value) ? mapLeaves(value, () => REDACTED) : value];
-    });
-    const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
-    const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
-    const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
-    const others = {
-      ...live.otherSettings,
-      ...watchedSettings,
-      labels: foreign,
-      ...(metadata && { metadata }),
-      ...watched?.(objectOf(desired)),
-    };
-    const ofAcl = acl?.watched(fields, objectOf(desired));
-    // A declared address implies `nat`, so its loss is reported once, as a change of `address_id`.
-    const implied = objectOf(desired)['address_id'] && 'nat' in fields ? { nat: true } : {};
-    const watchedFields = withoutCredentials({
-      ...Object.fromEntries(values),
-      ...implied,
-      ...ofAcl?.values,
-      ...others,
-    });
-    const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
-    const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
-    const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
-    const find = undeclaredAmong(
-      watchedFields,
-      [...choices, ...(ofAcl?.choices ?? [])],
-      [...keyed, 'metadata'],
-      defaultAt,
-    );
-    const undo = undoOf(all, watchedFields);
-    return {
-      ...withKeyRing(find({ ...objectOf(desired), ...ofAcl?.declared, metadata: items })),
-      lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
-      // An older baseline's `acl` shows whether somebody has emptied `grants`.
-      withoutInput: Object.keys({ ...watchedSettings, ...ofAcl?.values }),
-      onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
-      differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
-      sourceOf: (setting) => sourceOfSetting(kindOf(kind), setting, objectOf(desired)),
-      undo: acl?.undoingOnce(undo) ?? undo,
-      omitted: unwatchedParts(live, objectOf(desired)),
-      ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
-    };
+  const { fields: all, acl } = kindOf(kind);
+  // A list of ids shows the same as the field of one id, so only one of them is watched.
+  const listed = all.filter(({ input }) => input.key in desired).map(({ isListOf }) => isListOf);
+  // A step that declares such an input now has made the read look it up. No baseline has it.
+  const assigned = unwatchedParts(live, desired).map(({ path }) => path);
+  const settable = all.filter(
+    (field) =>
+      field.change !== null &&
+      !assigned.includes(fieldKey(field)) &&
+      field.isListOf === undefined &&
+      fieldKey(field) in fields &&
+      !listed.includes(fieldKey(field)),
+  );
+  const values = settable.map((field) => {
+    const value = isUsual(field, fields) ? null : (fields[fieldKey(field)] ?? null);
+    return [fieldKey(field), mayBeSecret(field, value) ? mapLeaves(value, () => REDACTED) : value];
+  });
+  const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
+  const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
+  const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
+  const others = {
+    ...live.otherSettings,
+    ...watchedSettings,
+    labels: foreign,
+    ...(metadata && { metadata }),
+    ...watched?.(desired),
+  };
+  const ofAcl = acl?.watched(fields, desired);
+  const watchedFields = withoutCredentials({
+    ...Object.fromEntries(values),
+    ...ofAcl?.values,
+    ...others,
+  });
+  const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
+  const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
+  const find = undeclaredAmong(
+    watchedFields,
+    [...choices, ...(ofAcl?.choices ?? [])],
+    [...keyed, 'metadata'],
+    defaultAt,
+  );
+  const undo = undoOf(all, watchedFields);
+  return {
+    ...find({ ...desired, ...ofAcl?.declared }),
+    lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
+    // An older baseline's `acl` shows whether somebody has emptied `grants`.
+    withoutInput: Object.keys({ ...watchedSettings, ...ofAcl?.values }),
+    onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
+    differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
+    sourceOf: (setting) => sourceOfSetting(kindOf(kind), setting),
+    undo: acl?.undoingOnce(undo) ?? undo,
+    omitted: unwatchedParts(live, desired),
   };
 }
 
@@ -362,7 +337,7 @@ function concealed({ kind, fields }: Live, { desired, recorded, mayShow }: Compa
   );
 }
 
-/** A stopped machine is `UPDATING` while it is changed, and one that is `STARTING` may still fail to start. */
+/** A stopped resource is `UPDATING` while it is changed, and one that is `STARTING` may still fail to start. */
 const DURING_RESTART = ['STOPPING', 'STOPPED', 'UPDATING', 'STARTING'];
 
 function restartOf({ kind, status }: Live, { declaration, interrupted }: Compared, changed: readonly string[]) {
@@ -373,19 +348,10 @@ function restartOf({ kind, status }: Live, { declaration, interrupted }: Compare
   return needsStop && declaration.options['allow_restart'] === true && status === 'RUNNING' ? 'needed' : null;
 }
 
-function restartWarning({ publicAddresses, nat }: Live, desired: ValueObject): Diagnostic {
-  const staying = publicAddresses.filter((ip) => desired['nat'] !== false || ip !== nat?.ip);
-  const losesAddress = staying.length > 0 && !('address_id' in desired);
-  return diagnostic(
-    'RESTARTS',
-    `The update stops the machine and starts it again.${losesAddress ? ' It gets another public address.' : ''}`,
-  );
-}
-
 type HiddenState = 'same' | 'changed' | 'assumed' | 'undeclared';
 
 /** Checks the `create only` inputs: hashed with the live fields, they must give the digest in the label. */
-function hiddenState(live: Live, target: Compared): HiddenState {
+function hiddenState(live: Live, target: Compared, own: OwnComparison | undefined): HiddenState {
   const {
     declaration: { options },
     desired,
@@ -405,25 +371,19 @@ function hiddenState(live: Live, target: Compared): HiddenState {
   if (specOf(desired) === '' || specOf(desired) === label) return 'same';
   const shown = Object.fromEntries(Object.entries(desired).map(([key, value]) => [key, live.fields[key] ?? value]));
   const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
-  // An edit of the address changes which inputs the step has, so the live fields don't give the former ones.
-  const withFormerAddress = (spec: ValueObject, ids: ValueObject) =>
-    (definition.isMachine ? formerAddressInputs(live, ids['address_id']) : []).map((former) => ({
-      ...omit({ ...spec, ...omit(ids, moved) }, ADDRESS_FIELDS),
-      ...former,
-    }));
   const matches = (spec: ValueObject) =>
-    logicalIdHistory(options).some(
-      (ids) =>
-        specDigest(definition, spec, omit(ids, moved)) === label ||
-        withFormerAddress(spec, ids).some((former) => specDigest(definition, former, {}) === label),
-    );
+    logicalIdHistory(options).some((ids) => {
+      const current = { ...spec, ...omit(ids, moved) };
+      return [current, ...(own?.formerSpecs(current, ids) ?? [])].some(
+        (one) => specDigest(definition, one, {}) === label,
+      );
+    });
   // An interrupted update or an adoption has changed the fields, but not the label yet.
   const applied = objectOf(recorded);
   const isAsApplied =
     specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
   const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
-  // The log also knows an address that the machine no longer has.
-  if (matches(shown) || (isAsApplied && (trustsLog || editsAddress(applied, desired)))) return 'same';
+  if (matches(shown) || (isAsApplied && (trustsLog || own?.trustsLog))) return 'same';
   return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
 }
 

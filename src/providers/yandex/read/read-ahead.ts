@@ -1,7 +1,7 @@
 import { CommandResult, type CommandRunner } from '../../command-runner.ts';
 import { EarlyAnswers } from '../../kit/prefetched-responses.ts';
 import type { ReadSession } from '../../lifecycle-provider.ts';
-import type { YcWithFiles } from '../machine/user-data-file.ts';
+import type { YcWithFiles } from '../private-copy.ts';
 import { openSession } from '../session.ts';
 import { openReads, type Reads } from '../yc/reads.ts';
 

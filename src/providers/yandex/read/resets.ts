@@ -7,10 +7,8 @@ import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../../c
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, usualAt } from '../define-kind.ts';
-import { liveOptions, USUAL_METADATA_OPTIONS } from '../inputs/machine-settings.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { isSentItem } from '../machine/metadata.ts';
 
 /** The inputs that only a create sends or that no read has looked up, and the `outgrown` sizes. */
 export function furtherResets(live: Live, target: Pick<Target, 'desired' | 'recorded'>, outgrown: JsonObject): Reset[] {
@@ -32,11 +30,8 @@ export function furtherResets(live: Live, target: Pick<Target, 'desired' | 'reco
  * See `UndeclaredFields.sourceOf`. An input that has left its step joins the baseline, so the baseline alone would take
  * it for the cloud's.
  */
-export function sourceOfSetting({ fields, peers }: KindDefinition, setting: Setting, desired: JsonObject) {
+export function sourceOfSetting({ fields, peers }: KindDefinition, setting: Setting) {
   const [key, ...inner] = setting.keys;
-  if (key === 'metadata') return isSentItem(setting, desired) ? 'create' : 'person';
-  if (key === 'metadata_options')
-    return liveOptions(USUAL_METADATA_OPTIONS)[inner.join()] === setting.value ? 'create' : null;
   const field = fields.find((one) => fieldKey(one) === key);
   if (field === undefined) return null;
   if (field.usual !== undefined) return jsonEquals(usualAt(field, inner), setting.value) ? 'create' : 'person';

@@ -3,7 +3,7 @@ import { type FindUndeclared, fingerprint, type Setting } from '../../../core/ch
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Live } from '../live-resource.ts';
-import { outlineOf } from '../machine/metadata.ts';
+import { outlineOf, withKeyRing } from '../machine/metadata.ts';
 import { undeclaredOf } from '../read/compare.ts';
 
 export type Metadata = Readonly<Record<string, string>>;
@@ -28,7 +28,7 @@ export function watchedFieldsOf(live: Live, further: JsonObject, ofMachine: Meta
       : setting;
   };
   return (desired) => {
-    const fields = find(desired);
+    const fields = withKeyRing(find(desired));
     const omitted = fields.omitted.filter(({ reason }) => reason !== 'assigned_values');
     return { ...fields, settings: fields.settings.map(withFingerprint), omitted };
   };

@@ -1,13 +1,10 @@
-import { blockedFailure, type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { blockedFailure, type Diagnostic, failure } from '../../../core/diagnostics.ts';
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import { together } from '../../kit/reader-support.ts';
 import type { WriteResult } from '../../write-records.ts';
 import { livesThrough } from '../define-kind.ts';
 import type { CreateExtras, KindDefinition, Words } from '../kind-types.ts';
 import { type Live, SPEC_LABEL } from '../live-resource.ts';
-import { COMPOSE, contentToSend, type MachineFile, USER_DATA } from '../machine/machine-files.ts';
-import { sentMetadata } from '../machine/metadata.ts';
-import { type PrivateCopy, privateCopy, type UserDataPlace } from '../machine/user-data-file.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, standingOf } from '../ownership-labels.ts';
 import { compare, undeclaredOf } from '../read/compare.ts';
 import { isInOtherZone, Search } from '../read/find-resource.ts';
@@ -21,50 +18,37 @@ import { inFolder, openReads, readOne } from '../yc/reads.ts';
 import { complete, notKept } from './update.ts';
 import type { YcWrite } from './write.ts';
 
-/** Re-reads the dependencies and the name, then sends at most one create command. */
-export async function create(write: YcWrite, place: UserDataPlace): Promise<WriteResult> {
-  const copies = new Map<MachineFile, PrivateCopy>();
-  const copyOf = async (file: MachineFile) => {
-    if (!file.isSent(write.operation.desired)) return null;
-    const copy = await privateCopy(await contentToSend(file, write.operation, place), place, file.noun);
-    copies.set(file, copy);
-    return copy.path;
-  };
-  const warnings: Diagnostic[] = [];
-  let live: Live;
-  try {
-    live = await createOnce(write, { userDataPath: await copyOf(USER_DATA), composePath: await copyOf(COMPOSE) });
-  } finally {
-    // A copy may hold secrets, so a removal that fails is tried once more.
-    for (const [{ noun }, copy] of copies)
-      if (!((await copy.remove()) || (await copy.remove())))
-        warnings.push(
-          diagnostic('UNSAFE_PATH', `The private copy of the ${noun} could not be removed.`, { severity: 'warning' }),
-        );
-  }
-  write.hasCreated = true;
-  return done(write, await complete(write, live), warnings);
+export async function create(write: YcWrite): Promise<WriteResult> {
+  return await finishCreate(write, await createOnce(write));
 }
 
-function done({ definition, operation }: YcWrite, live: Live, warnings: readonly Diagnostic[]): WriteResult {
-  const { declaration, desired } = operation;
+/** Sends the commands that complete a new resource. `unshown` has what the create has sent and no response shows. */
+export async function finishCreate(
+  write: YcWrite,
+  created: Live,
+  unshown: Partial<Live> = {},
+  warnings: readonly Diagnostic[] = [],
+): Promise<WriteResult> {
+  write.hasCreated = true;
+  const live = await complete(write, created);
+  const { declaration, desired } = write.operation;
   const { diff } = compare(live, { declaration, desired, recorded: displayObject(desired), interrupted: null }).change;
   // A create's response lacks the fields that take a further read.
   const misread = Object.keys(diff).filter((field) => field in live.fields);
-  const undeclared = undeclaredOf({ ...live, metadata: definition.requests.hasMetadata && sentMetadata(desired) });
   return {
     kind: 'done',
     id: live.id,
     resource: resourceOf(live),
     readiness: readinessOf(live),
     warnings: [...warnings, ...notKept(misread)],
-    undeclared,
+    undeclared: undeclaredOf({ ...live, ...unshown }),
     memory: versionMemory(live, desired),
     creationMark: live.creationMark,
   };
 }
 
-async function createOnce(write: YcWrite, paths: Pick<CreateExtras, 'userDataPath' | 'composePath'>): Promise<Live> {
+/** Re-reads the dependencies and the name, then sends at most one create command. */
+export async function createOnce(write: YcWrite, paths: CreateExtras['paths'] = {}): Promise<Live> {
   const { definition, owner } = write;
   const { declaration, desired, nonce } = write.operation;
   const publicAddress = await checkDependencies(write);
@@ -79,7 +63,7 @@ async function createOnce(write: YcWrite, paths: Pick<CreateExtras, 'userDataPat
   if (write.isResumed) throw write.uncertain('its operation has ended, but a read does not show the resource.');
   const labels = { ...ownershipLabels(owner), [SPEC_LABEL]: specOf(desired), [NONCE_LABEL]: nonce };
   const words = [
-    ...createWords(definition, displayObject(desired), { labels, publicAddress, ...paths }),
+    ...createWords(definition, displayObject(desired), { labels, publicAddress, paths }),
     ...(definition.create.builtInFlags ?? []),
   ];
   const live = definition.answersWithResource

@@ -8,24 +8,23 @@ import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { ARCHIVE_FILE } from '../../user-data-copy.ts';
 import { fieldKey } from '../define-kind.ts';
 import { ANSWER_FILE, fileFlag } from '../inputs/fields.ts';
-import { COMPOSE_FLAG } from '../inputs/machine-settings.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
-import { privateCopy, type UserDataPlace } from '../machine/user-data-file.ts';
+import { type CopyPlace, privateCopy } from '../private-copy.ts';
 
 interface Sending {
   readonly definition: KindDefinition;
   readonly desired: ValueObject;
   readonly archive: InputFile | undefined;
-  /** Gives a machine's filled Compose file. */
-  readonly compose?: () => Promise<string>;
-  readonly place: UserDataPlace;
+  /** Takes the place of the file that the kind's fields imply. */
+  readonly file?: PrivateFile | undefined;
+  readonly place: CopyPlace;
   /** Runs the command, and gives its stdout. */
   readonly run: (words: Words) => Promise<string>;
   readonly warn: (warning: Diagnostic) => void;
 }
 
 /** A file that stands in a command as the value of `flag`. */
-interface PrivateFile {
+export interface PrivateFile {
   readonly flag: string;
   readonly placeholder: string;
   readonly noun: string;
@@ -34,11 +33,7 @@ interface PrivateFile {
   readonly content: () => Promise<string | Buffer | null>;
 }
 
-function privateFileOf({ definition, desired, archive, compose }: Sending): PrivateFile {
-  if (definition.isMachine && compose !== undefined) {
-    const [flag, placeholder] = COMPOSE_FLAG;
-    return { flag, placeholder, noun: 'Compose file', content: compose };
-  }
+function privateFileOf({ definition, desired, archive }: Sending): PrivateFile {
   if (definition.input.archive !== undefined && archive !== undefined) {
     const [flag = '', placeholder = ''] = fileFlag(definition.input.archive.sentAs);
     const content = () => archive.read().then((parts) => parts && Buffer.concat(parts));
@@ -55,7 +50,7 @@ function privateFileOf({ definition, desired, archive, compose }: Sending): Priv
  */
 export async function runWithPrivateFile(words: Words, sending: Sending): Promise<string> {
   const { place, run, warn } = sending;
-  const { flag, placeholder, noun, name, content } = privateFileOf(sending);
+  const { flag, placeholder, noun, name, content } = sending.file ?? privateFileOf(sending);
   const at = words.findIndex((word, index) => word === placeholder && words[index - 1] === flag);
   if (at < 0) return await run(words);
   const file = await privateCopy(await content(), place, noun, name);
@@ -63,8 +58,7 @@ export async function runWithPrivateFile(words: Words, sending: Sending): Promis
     const stdout = await run(words.with(at, file.path));
     return placeholder === PLACEHOLDERS.answerFile ? await readFile(file.path, 'utf8').catch(() => '') : stdout;
   } finally {
-    // The file may hold a secret, so a removal that fails is tried once more.
-    if (!((await file.remove()) || (await file.remove()))) {
+    if (!(await file.remove())) {
       const detail = `The private copy of the ${noun} could not be removed: ${file.path}`;
       warn(diagnostic('UNSAFE_PATH', detail, { severity: 'warning', hint: 'Delete that file.' }));
     }

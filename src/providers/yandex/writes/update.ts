@@ -1,4 +1,3 @@
-import { baselineOf } from '../../../core/changes/baseline.ts';
 import type { Change } from '../../../core/changes/change.ts';
 import { blockedFailure, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
@@ -8,9 +7,6 @@ import { fieldKey } from '../define-kind.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
-import { rememberedMetadata, withDeclaredItems } from '../machine/metadata.ts';
-import { ADD_ADDRESS, REMOVE_ADDRESS } from '../machine/public-address.ts';
 import { mayManage } from '../ownership-labels.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../read/compare.ts';
 import { versionMemory } from '../read/hidden-variables.ts';
@@ -20,42 +16,78 @@ import { resourceOf } from '../step-results.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole, readWritten } from '../yc/reads.ts';
 import { isAboutRule, isSameCommand } from '../yc/rule-commands.ts';
-import { addressIdNow, checkRemovedAddress, ipToAdd, sayIfWithoutAddress } from './address-change.ts';
+import type { PrivateFile } from './private-files.ts';
 import type { YcWrite } from './write.ts';
 
 const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
 
-/** Sends the planned commands in order, checks each response against the plan, and confirms the result by a read. */
+/** The parts of an update in which a kind may differ. Its hook `update` passes them to `updateFrom`. */
+export interface UpdateParts {
+  /** Adds what takes a further read to each response and read. */
+  amend(live: Live): Promise<Live>;
+  /** The compared fields that no read shows. */
+  unshownFields(live: Live): JsonObject;
+  /** The fields that the earlier commands change on the way to this one. */
+  movedBefore(next: Words): readonly string[];
+  /** Sends one command, and gives the resource after it. */
+  send(words: Words, id: string): Promise<Live>;
+  aroundCommands(commands: readonly Words[], sendThem: () => Promise<Live>): Promise<Live>;
+}
+
+function usualParts(write: YcWrite): UpdateParts {
+  return {
+    amend: async (live) => live,
+    unshownFields: () => ({}),
+    movedBefore: () => [],
+    send: (words, id) => sendOne(write, words, id),
+    aroundCommands: (_, sendThem) => sendThem(),
+  };
+}
+
 export async function update(write: YcWrite): Promise<WriteResult> {
-  const { yc, definition } = write;
-  const { id, declaration, observation: planned } = write.operation;
+  const parts = usualParts(write);
+  return await updateFrom(write, await readBeforeUpdate(write, parts.amend), parts);
+}
+
+function planOf({ operation: { id, observation: planned } }: YcWrite) {
   if (id === null || planned == null) throw blockedFailure('unknown_value', 'The id of the resource is not known.');
-  const desired = sentValues(write, planned);
-  // A late variable may spoil the file, and that must show before the first command.
-  if (COMPOSE.digest in planned.change.diff) await contentToSend(COMPOSE, write.operation, yc.userData);
-  const read = async () => withItems(write, await readWhole(yc, definition, id));
+  return { id, planned };
+}
+
+/** Reads the resource once it is idle. Throws unless it is still ours. */
+export async function readBeforeUpdate(write: YcWrite, amend: UpdateParts['amend']): Promise<Live> {
+  const { yc, definition } = write;
+  const { id, planned } = planOf(write);
+  const read = () => readWhole(yc, definition, id).then(amend);
   const mayBeBusy = definition.requests.isSlow || planned.restart === 'interrupted';
-  const before = await (mayBeBusy ? write.whenIdle(read) : read());
-  if (!mayManage(before, declaration))
-    throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
-  const reservedIp = await ipToAdd(write, before);
-  const seen = (live: Live) => asPlanRead(write, planned, live, reservedIp);
+  const live = await (mayBeBusy ? write.whenIdle(read) : read());
+  if (mayManage(live, write.operation.declaration)) return live;
+  throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
+}
+
+/** Sends the planned commands in order, checks each response against the plan, and confirms the result by a read. */
+export async function updateFrom(write: YcWrite, before: Live, parts: UpdateParts): Promise<WriteResult> {
+  const { yc, definition, operation } = write;
+  const { id, planned } = planOf(write);
+  const desired = sentValues(write, planned);
+  const seen = (live: Live) =>
+    asPlanRead(write, planned, { ...live, fields: { ...parts.unshownFields(live), ...live.fields } });
   write.checkPlan(seen(before));
 
-  // A machine that somebody has stopped since the plan stays stopped.
+  // A resource that somebody has stopped since the plan stays stopped.
   const restarts = planned.restart === 'interrupted' || (planned.restart === 'needed' && before.status === 'RUNNING');
   const commandsFrom = (live: Live) => {
-    const actual = withPlannedFields(planned.change, seen(live).change);
+    const now = seen(live).change;
+    const actual = withPlannedFields(planned.change, now);
     const partlyDeclared = definition.fields.filter((field) => field.comparesDeclaredKeys).map(fieldKey);
     const wholeMaps = Object.entries(live.fields).filter(([key]) => partlyDeclared.includes(key));
     const otherSettings = { ...Object.fromEntries(wholeMaps), ...live.watchedSettings, ...live.otherSettings };
-    return updateWords(declaration, desired, {
+    return updateWords(operation.declaration, desired, {
       ...live,
       otherSettings,
       restarts,
       actual,
-      hasNat: live.nat !== undefined,
-      reservedIp,
+      before: now.before,
     });
   };
   const commands = commandsFrom(before);
@@ -65,36 +97,27 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   const checkBetween = async (live: Live, next: Words) => {
     try {
       write.checkPlan(seen(live), {
-        // A subnet loses its route table before it gets another one, and a machine its address. A rule is added
-        // before it is described.
+        // A subnet loses its route table before it gets another one. A rule is added before it is described.
         hasMoved: ({ field, actual }) =>
-          (field === 'nat' && next.includes(ADD_ADDRESS)) ||
+          parts.movedBefore(next).includes(field) ||
           (field in planned.change.diff && (actual === '' || (field === 'rules' && isAboutRule(next)))),
       });
     } catch (error) {
       const start = restarts && live.status !== 'RUNNING' ? commandsFrom(live).find(isStart) : undefined;
-      if (start !== undefined) await sendOne(write, start, id);
+      if (start !== undefined) await parts.send(start, id);
       throw error;
     }
   };
-  if (commands.some((words) => words.includes(REMOVE_ADDRESS))) await checkRemovedAddress(write, before);
-  const addsAddress = commands.some((words) => words.includes(ADD_ADDRESS));
-  const answered = await sendAll(write, before, commandsFrom, checkBetween).catch((error: unknown) =>
-    addsAddress ? sayIfWithoutAddress(write, id, error) : Promise.reject(error),
+  const answered = await parts.aroundCommands(commands, () =>
+    sendAll(write, parts, before, commandsFrom, checkBetween),
   );
   const after = definition.answersWithResource
-    ? await write.confirm(
-        readWritten(yc, definition, id).then((live) => withItems(write, live)),
-        UNREADABLE,
-      )
+    ? await write.confirm(readWritten(yc, definition, id).then(parts.amend), UNREADABLE)
     : answered;
   const differing = Object.keys(seen(after).change.diff);
   const unchanged = differing.filter((field) => isPlanned(planned.change, field));
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
-  // An update changes only declared items, which no baseline has.
-  const metadata =
-    definition.requests.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
-  const fields = definition.acl?.acceptedFields(after, write.operation.desired, planned.change.diff) ?? after.fields;
+  const fields = definition.acl?.acceptedFields(after, operation.desired, planned.change.diff) ?? after.fields;
   return {
     kind: 'done',
     id,
@@ -102,7 +125,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
     memory: versionMemory(after, desired),
     readiness: readinessOf(after),
     warnings: notKept(differing.filter((field) => resentWith(definition, planned.change).includes(field))),
-    undeclared: undeclaredOf({ ...after, fields, metadata }),
+    undeclared: undeclaredOf({ ...after, fields }),
   };
 }
 
@@ -124,18 +147,17 @@ function sentValues({ definition, operation: { desired } }: YcWrite, { change }:
 }
 
 /** Compares a new read with the step, as the plan compared its own. */
-function asPlanRead(write: YcWrite, planned: PresentObservation, live: Live, reservedIp?: string): PresentObservation {
+function asPlanRead(write: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
   const { definition, operation } = write;
   const { declaration } = operation;
   const desired = sentValues(write, planned);
-  const unshown = 'address_id' in planned.actual && { address_id: addressIdNow(write, live, reservedIp) };
   // The values that the plan has shown are not secret. If the plan found the hidden inputs unchanged, they still are.
   const labels = planned.change.normalized['labels'] ?? {};
   const recorded = { ...displayObject(desired), ...omit(planned.actual, definition.hidden), labels };
   const isPlanned = specOf(planned.change.after) === specOf(desired);
   const target = { declaration, desired, recorded, isPlanned, interrupted: null };
   const { restart: _planned, ...resource } = planned;
-  return { ...resource, ...compare({ ...live, fields: { ...unshown, ...live.fields } }, target) };
+  return { ...resource, ...compare(live, target) };
 }
 
 /** `infra-spec` is derived from the other fields, so the plan could not compare it while one of them was unknown. */
@@ -155,7 +177,7 @@ export async function complete(write: YcWrite, created: Live): Promise<Live> {
   if (setAfterCreate(definition, operation.desired).length === 0) return created;
   const desired = displayObject(operation.desired);
   const before = await write.whenIdle(() => readWhole(yc, definition, created.id));
-  return await sendAll(write, before, (live) =>
+  return await sendAll(write, usualParts(write), before, (live) =>
     completionWords(operation.declaration, desired, live.id, spelledAsDeclared(live, desired), live.rules),
   );
 }
@@ -166,6 +188,7 @@ export async function complete(write: YcWrite, created: Live): Promise<Live> {
  */
 async function sendAll(
   write: YcWrite,
+  { send, amend }: UpdateParts,
   before: Live,
   commandsFrom: (live: Live) => readonly Words[],
   checkBetween?: (live: Live, next: Words) => Promise<void>,
@@ -177,8 +200,8 @@ async function sendAll(
     const sent = refreshed(planned, index === commands.length - 1, commandsFrom(live)) ?? planned;
     const unsendable = setsLabels(sent) ? unsendableLabels(live.labels, write.operation.desired) : [];
     if (unsendable.length > 0) throw new DiagnosticError(unsendable);
-    const answer = await sendOne(write, sent, before.id);
-    live = await write.confirm(withItems(write, answer), UNREADABLE);
+    const answer = await send(sent, before.id);
+    live = await write.confirm(amend(answer), UNREADABLE);
     const [remaining, later] = [commandsFrom(live), commands.slice(index + 1)];
     const isExpected = (words: Words) => later.some((one) => isSameCommand(one, words));
     if (remaining.length > later.length || remaining.some((words) => repeats(words, sent) && !isExpected(words)))
@@ -198,22 +221,16 @@ function refreshed(planned: Words, isLast: boolean, now: readonly Words[]): Word
   return isLast && setsLabels(planned) ? now.findLast(setsLabels) : undefined;
 }
 
-/** No response to a write has a machine's metadata. A create has sent all of it. */
-async function withItems({ yc, operation: { change, desired, observation } }: YcWrite, live: Live): Promise<Live> {
-  return change === 'create' ? live : await withDeclaredItems(live, desired, observation?.actual ?? {}, yc);
+export async function sendOne(write: YcWrite, words: Words, id: string): Promise<Live> {
+  if (!write.definition.answersWithResource || isAboutRule(words)) return await sendAndRead(write, words, id);
+  const answer = await write.sendForResource(words, 'an update');
+  if (answer.id !== id) throw write.uncertain('the response is about another resource (SCOPE_MISMATCH).');
+  return answer;
 }
 
-/** The output of these verbs is undocumented, so a read confirms them. */
-const READ_BACK = ['add-metadata', 'update-container', 'update-network-interface', REMOVE_ADDRESS, ADD_ADDRESS];
-
-async function sendOne(write: YcWrite, words: Words, id: string): Promise<Live> {
-  const { answersWithResource, command } = write.definition;
-  if (answersWithResource && !isAboutRule(words) && !READ_BACK.includes(words[command.length] ?? '')) {
-    const answer = await write.sendForResource(words, 'an update');
-    if (answer.id !== id) throw write.uncertain('the response is about another resource (SCOPE_MISMATCH).');
-    return answer;
-  }
-  await write.send(words);
+/** For a command whose response may be no resource. */
+export async function sendAndRead(write: YcWrite, words: Words, id: string, file?: PrivateFile): Promise<Live> {
+  await write.send(words, undefined, file);
   return await write.confirm(readWritten(write.yc, write.definition, id), UNREADABLE);
 }
 

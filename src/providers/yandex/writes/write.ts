@@ -28,9 +28,8 @@ import { kindOf } from '../actions.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { withFiles } from '../local-files.ts';
-import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
-import type { YcWithFiles } from '../machine/user-data-file.ts';
 import { type Owner, ownerOf } from '../ownership-labels.ts';
+import type { YcWithFiles } from '../private-copy.ts';
 import { readsOfStep } from '../read/related-folders.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
 import {
@@ -47,7 +46,7 @@ import { openReads, type Reads, runYc, withCloud } from '../yc/reads.ts';
 import { refusalOf, type YcRefusal } from '../yc/refusals.ts';
 import { oneDocument, operationInAnswer } from '../yc/response-schemas.ts';
 import { mayBlock } from './lost-writes.ts';
-import { runWithPrivateFile } from './private-files.ts';
+import { type PrivateFile, runWithPrivateFile } from './private-files.ts';
 import { Pauses, type Sleep } from './waiting.ts';
 
 type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'nonce' | 'timeoutMs'> & {
@@ -162,7 +161,7 @@ export class YcWrite {
   }
 
   /**
-   * A failure closes the intent. The next run would then not know of a new resource, of a machine that it must start,
+   * A failure closes the intent. The next run would then not know of a new resource, of one that it must start,
    * or of a field that this run has emptied.
    */
   #mustStayOpen(): boolean {
@@ -193,13 +192,13 @@ export class YcWrite {
   }
 
   /** Returns the response; for a slow kind, that of the finished operation. `secret` goes to stdin. */
-  async send(command: Words, secret?: string): Promise<unknown> {
+  async send(command: Words, secret?: string, file?: PrivateFile): Promise<unknown> {
     const text = await runWithPrivateFile(asSent(this.definition, command), {
       definition: this.definition,
       desired: this.operation.desired,
       archive: this.operation.declaration.file,
-      compose: () => contentToSend(COMPOSE, this.operation, this.yc.userData),
-      place: this.yc.userData,
+      file,
+      place: this.yc.files,
       run: (words) => this.#dispatch(words, secret),
       warn: (warning) => this.#warnings.push(warning),
     });
@@ -215,7 +214,7 @@ export class YcWrite {
   async #dispatch(command: Words, secret: string | undefined): Promise<string> {
     const { declaration, desired } = this.operation;
     const seconds = Math.min(this.yc.settings.mutationTimeout, (this.operation.timeoutMs ?? Infinity) / 1000);
-    const words = await withFiles(await withCloud(this.yc, command), { ...declaration, desired }, this.yc.userData);
+    const words = await withFiles(await withCloud(this.yc, command), { ...declaration, desired }, this.yc.files);
     await this.#hooks.beforeSend?.();
     await this.yc.fence?.();
     const result = await runYc(this.yc, words, seconds, secret);

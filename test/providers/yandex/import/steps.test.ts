@@ -88,7 +88,7 @@ function readerOf(world: Partial<World>, failing: string | null = null) {
       return Promise.resolve(new CommandResult({ end: 'exited', exitCode, stdout, stderr, elapsedMs: 1 }));
     },
   };
-  return createYandexReader({ runner, settings: SETTINGS, profile: 'p', userData: PLACE });
+  return createYandexReader({ runner, settings: SETTINGS, profile: 'p', files: PLACE });
 }
 
 async function drafted(world: Partial<World>, request: Partial<DraftRequest> = {}): Promise<DraftedScope> {

@@ -5,7 +5,7 @@ import { describe, expect, it, test } from 'vitest';
 import { hintText } from '../../../../src/core/command-hints.ts';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { machineFileProblems } from '../../../../src/providers/yandex/machine/machine-files.ts';
-import type { UserDataPlace } from '../../../../src/providers/yandex/machine/user-data-file.ts';
+import type { CopyPlace } from '../../../../src/providers/yandex/private-copy.ts';
 import { type Cloud, cloudOf, HOOKS, mutations, operationOf, results, run } from '../support/cloud.ts';
 import { gateway, instance } from '../support/steps.ts';
 
@@ -19,11 +19,11 @@ async function fileIn(cloud: Cloud, content: string | Buffer = DATA, name = 'use
   return { path, sha256: sha256Hex(typeof content === 'string' ? Buffer.from(content) : content) };
 }
 
-function place(cloud: Cloud, more: Partial<UserDataPlace> = {}): UserDataPlace {
+function place(cloud: Cloud, more: Partial<CopyPlace> = {}): CopyPlace {
   return { folder: cloud.folder, allowed: [], uid: process.getuid?.() ?? null, tempFolder: cloud.folder, ...more };
 }
 
-async function readUserData(file: string, sha256: string, where: UserDataPlace) {
+async function readUserData(file: string, sha256: string, where: CopyPlace) {
   const desired = { user_data_sha256: sha256 };
   const problems = await machineFileProblems(
     { declaration: { desired, options: { user_data_file: file } }, desired },
@@ -149,7 +149,7 @@ test.each(CONTENTS)('%s', async (_what, content, word) => {
 });
 
 describe('a file of user data', () => {
-  async function refusal(cloud: Cloud, file: string, more: Partial<UserDataPlace> = {}) {
+  async function refusal(cloud: Cloud, file: string, more: Partial<CopyPlace> = {}) {
     return await readUserData(file, sha256Hex(Buffer.from(DATA)), place(cloud, more));
   }
 
@@ -219,7 +219,7 @@ test.each(['/t,mp', '/t=x', '/t"x', "/t'x", '/t[x]', '/t{x}', '/t$HOME', '/t\nx'
     const [problem] = await machineFileProblems(machine, place(cloud, { tempFolder }));
     expect(problem).toMatchObject({ code: 'UNSAFE_FILE', hint: 'TMPDIR=/tmp' });
     expect(await machineFileProblems(machine, place(cloud, { tempFolder: '/private/var/T-1_a b.é@~+' }))).toEqual([]);
-    const provider = cloud.open({ userData: place(cloud, { tempFolder }) });
+    const provider = cloud.open({ files: place(cloud, { tempFolder }) });
     const turns = await run(cloud, withData(sha256), { provider });
     expect(results(turns)['instance']).toBe('failed');
     expect(mutations(cloud)).not.toContain('compute instance create');

@@ -60,7 +60,7 @@ export async function cloudOf(seed: FakeYcSeed = SEED, options: Partial<YandexOp
       runner,
       settings: { folderId: FOLDER, commandTimeout: 20, mutationTimeout: 20, inventoryLimit: 1000 },
       profile: 'default',
-      userData: { folder, allowed: [], uid: process.getuid?.() ?? null, tempFolder: folder },
+      files: { folder, allowed: [], uid: process.getuid?.() ?? null, tempFolder: folder },
       ...options,
       ...more,
     });

@@ -22,7 +22,7 @@ export function answering(answers: Readonly<Record<string, string>>, exitCode = 
       return Promise.resolve(new CommandResult({ end: 'exited', exitCode, stdout, stderr, elapsedMs: 1 }));
     },
   };
-  const reader = createYandexReader({ runner, settings: SETTINGS, profile: 'p', userData: PLACE });
+  const reader = createYandexReader({ runner, settings: SETTINGS, profile: 'p', files: PLACE });
   return { asked, reader };
 }
 

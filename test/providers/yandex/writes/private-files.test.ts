@@ -5,7 +5,7 @@ import { accepted, mapField } from '../../../../src/providers/kit/inputs.ts';
 import { PLACEHOLDERS } from '../../../../src/providers/kit/placeholders.ts';
 import { ANSWER_FILE } from '../../../../src/providers/yandex/inputs/fields.ts';
 import type { KindDefinition, Words } from '../../../../src/providers/yandex/kind-types.ts';
-import type { UserDataPlace } from '../../../../src/providers/yandex/machine/user-data-file.ts';
+import type { CopyPlace } from '../../../../src/providers/yandex/private-copy.ts';
 import { runWithPrivateFile } from '../../../../src/providers/yandex/writes/private-files.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -20,7 +20,7 @@ async function send(words: Words, fields: readonly object[], run: (last: string)
       definition: { noun: 'key', fields, input: {} } as KindDefinition,
       desired: { spec: { b: 1, a: 2 } },
       archive: undefined,
-      place: { tempFolder } as UserDataPlace,
+      place: { tempFolder } as CopyPlace,
       run: async (sent) => run(sent.at(-1) ?? ''),
       warn: (warning) => expect.unreachable(detailText(warning)),
     });

@@ -141,7 +141,7 @@ describe('opening', () => {
       allReads: new ConcurrencyLimit(() => 1),
       environment: {},
       runnerOf: () => ({ run: () => Promise.reject(new Error('nothing is to be run')) }),
-      userData: { folder: null, allowed: [], uid: null, tempFolder: tmpdir() },
+      files: { folder: null, allowed: [], uid: null, tempFolder: tmpdir() },
       signal: new AbortController().signal,
       ...more,
     });

@@ -9,12 +9,12 @@ import { addressIdOf } from '../deletion/delete-obstacles.ts';
 import { isId } from '../inputs/formats.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { type Live, SPEC_LABEL } from '../live-resource.ts';
-import { isDynamic } from '../machine/public-address.ts';
 import { isStrangers } from '../ownership-labels.ts';
+import { isInOtherZone } from '../read/find-resource.ts';
+import { getUsed, listInStack, readUsed } from '../read/related-folders.ts';
+import { specOf } from '../read/spec.ts';
 import type { Reads } from '../yc/reads.ts';
-import { isInOtherZone } from './find-resource.ts';
-import { getUsed, listInStack, readUsed } from './related-folders.ts';
-import { specOf } from './spec.ts';
+import { isDynamic } from './public-address.ts';
 
 type Step = Pick<Target, 'declaration' | 'desired' | 'stackUrns' | 'urnsOf'>;
 

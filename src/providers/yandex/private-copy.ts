@@ -1,12 +1,12 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import { failure } from '../../../core/diagnostics.ts';
-import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../user-data-copy.ts';
-import type { FilePlace } from '../local-files.ts';
-import type { Yc } from '../yc/reads.ts';
+import { failure } from '../../core/diagnostics.ts';
+import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../user-data-copy.ts';
+import type { FilePlace } from './local-files.ts';
+import type { Yc } from './yc/reads.ts';
 
-/** Where user data may be read from, and is copied to. */
-export interface UserDataPlace extends FilePlace {
+/** Where a step's files may be read from, and are copied to. */
+export interface CopyPlace extends FilePlace {
   readonly tempFolder: string;
   /** Names this process beside a copy, so that `sweep` can recognise abandoned copies. */
   readonly claim?: () => string;
@@ -14,19 +14,19 @@ export interface UserDataPlace extends FilePlace {
   readonly sweep?: () => Promise<void>;
 }
 
-export type YcWithFiles = Yc & { readonly userData: UserDataPlace };
+export type YcWithFiles = Yc & { readonly files: CopyPlace };
 
 export interface PrivateCopy {
   readonly path: string;
-  /** False if the copy could not be removed. */
+  /** A copy may hold secrets, so this tries twice. False if the copy is still there. */
   remove(): Promise<boolean>;
 }
 
 /** Makes a copy that only the caller can read. Without `content`, `yc` writes the file. Throws DiagnosticError. */
 export async function privateCopy(
   content: string | Buffer | null,
-  { tempFolder, claim, sweep }: UserDataPlace,
-  noun = 'user data',
+  { tempFolder, claim, sweep }: CopyPlace,
+  noun: string,
   name = COPY_FILE,
 ): Promise<PrivateCopy> {
   const noCopy = () => failure('UNSAFE_PATH', `No private copy of the ${noun} could be made.`);
@@ -42,7 +42,7 @@ export async function privateCopy(
   try {
     if (claim !== undefined) await writeFile(join(folder, CLAIM_FILE), claim(), { mode: 0o600, flag: 'wx' });
     if (content !== null) await writeFile(path, content, { mode: 0o600, flag: 'wx' });
-    return { path, remove };
+    return { path, remove: async () => (await remove()) || (await remove()) };
   } catch {
     await remove();
     throw noCopy();

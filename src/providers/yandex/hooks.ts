@@ -1,0 +1,31 @@
+// The hooks of a kind that read or write. They load with the live provider, so they lie beside the kind's definition.
+
+import type { ValueObject } from '../../core/values/value.ts';
+import type { Target } from '../read-records.ts';
+import type { WriteResult } from '../write-records.ts';
+import type { Live } from './live-resource.ts';
+import type { CopyPlace } from './private-copy.ts';
+import type { YcWrite } from './writes/write.ts';
+import type { Reads } from './yc/reads.ts';
+
+export interface LiveHooks {
+  /** Adds the desired values that follow from local files. */
+  readonly resolve?: (
+    declaration: Target['declaration'],
+    desired: ValueObject,
+    place: CopyPlace,
+  ) => Promise<ValueObject>;
+  /** Adds what takes further reads to the resource that a step has found. */
+  readonly afterRead?: (live: Live, target: Target, reads: Reads) => Promise<Live>;
+  /** These take the place of the functions of the same names in `writes/`, and call their parts. */
+  readonly create?: (write: YcWrite) => Promise<WriteResult>;
+  readonly update?: (write: YcWrite) => Promise<WriteResult>;
+}
+
+/** Each file exports its hooks under the name of their kind. */
+const FILES = Object.values(import.meta.glob('./kinds/hooks/*.ts', { eager: true })) as Record<string, LiveHooks>[];
+const HOOKS = new Map(FILES.flatMap((file) => Object.entries(file)));
+
+export function hooksOf(kind: string): LiveHooks {
+  return HOOKS.get(kind) ?? {};
+}
