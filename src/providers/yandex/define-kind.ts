@@ -133,6 +133,11 @@ export function fieldKey({ input, needs }: Field): string {
   return needs?.field ?? input.key;
 }
 
+/** Whether one of these keys is a field that changes in that way. */
+export function changesBy({ fields }: KindDefinition, way: Field['change'], keys: readonly string[]): boolean {
+  return fields.some((field) => field.change === way && keys.includes(fieldKey(field)));
+}
+
 /** Whether the field has the cloud's default among these live values. */
 export function isUsual(field: Field, live: JsonObject): boolean {
   return field.usual !== undefined && jsonEquals(field.usual, live[fieldKey(field)]);

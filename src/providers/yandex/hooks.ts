@@ -1,5 +1,6 @@
 // The hooks of a kind that read or write. They load with the live provider, so they lie beside the kind's definition.
 
+import type { Declaration } from '../../core/steps/action-spec.ts';
 import type { ValueObject } from '../../core/values/value.ts';
 import type { Target } from '../read-records.ts';
 import type { WriteResult } from '../write-records.ts';
@@ -10,11 +11,7 @@ import type { Reads } from './yc/reads.ts';
 
 export interface LiveHooks {
   /** Adds the desired values that follow from local files. */
-  readonly resolve?: (
-    declaration: Target['declaration'],
-    desired: ValueObject,
-    place: CopyPlace,
-  ) => Promise<ValueObject>;
+  readonly resolve?: (declaration: Declaration, desired: ValueObject, place: CopyPlace) => Promise<ValueObject>;
   /** Adds what takes further reads to the resource that a step has found. */
   readonly afterRead?: (live: Live, target: Target, reads: Reads) => Promise<Live>;
   /** These take the place of the functions of the same names in `writes/`, and call their parts. */

@@ -12,8 +12,6 @@ export interface LiveRule {
 
 /** A container's revision or a function's version. */
 export interface Deployment {
-  /** The resource's fields are those of this one. */
-  readonly isLatest: boolean;
   /** Without `$latest`. A tag stays on its version until another version gets it. */
   readonly tags: readonly string[];
   readonly uses: readonly string[];

@@ -219,7 +219,7 @@ export function deploymentsOf(
   const deployments = rows.flatMap((row, at) => {
     const tags = row.tags?.filter((tag) => tag !== LATEST) ?? [];
     const getsCalls = row === latest || tags.length > 0 || row.status === 'CREATING';
-    return getsCalls ? { isLatest: row === latest, tags, uses: usedIdsIn(rules, Object(response)[at]) } : [];
+    return getsCalls ? { tags, uses: usedIdsIn(rules, Object(response)[at]) } : [];
   });
   return { deployments, ...(rows.some(({ status }) => status === 'CREATING') && { status: 'UPDATING' }) };
 }

@@ -30,7 +30,7 @@ import {
 import { changeOfFields, undeclaredAmong } from '../../kit/build-change.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
-import { fieldKey, isUsual, usualAt } from '../define-kind.ts';
+import { changesBy, fieldKey, isUsual, usualAt } from '../define-kind.ts';
 import { KEEP_OR_REPLACE } from '../inputs/change-modes.ts';
 import { isReservedLabel, unsendableLabels } from '../inputs/labels.ts';
 import type { Field, KindDefinition, OwnComparison } from '../kind-types.ts';
@@ -90,7 +90,7 @@ export function compare(
   const restart = restartOf(live, target, Object.keys(change.diff));
   const notes = updateNotesOf(live, desired, Object.keys(change.diff), restart === 'needed');
   const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
-  const isOfRestart = (key: string) => fields.some((field) => field.change === 'restart' && fieldKey(field) === key);
+  const isOfRestart = (key: string) => changesBy(definition, 'restart', [key]);
   const warnings: string[] = [];
   if (state === 'assumed')
     warnings.push(`yc does not show the ${input.hiddenNoun} of this ${noun}; it is taken to be as declared.`);
@@ -161,11 +161,10 @@ function updateNotesOf(
   changed: readonly string[],
   restarts: boolean,
 ): readonly Diagnostic[] {
-  const { fields, update } = kindOf(live.kind);
-  const changes = (change: Field['change']) =>
-    fields.some((field) => field.change === change && changed.includes(fieldKey(field)));
+  const definition = kindOf(live.kind);
+  const changes = (way: Field['change']) => changesBy(definition, way, changed);
   const ofLabels = changed.includes('labels') ? unsendableLabels(live.labels, desired) : [];
-  return [...ofLabels, ...(update.notes?.({ live, desired, changed, changes, restarts }) ?? [])];
+  return [...ofLabels, ...(definition.update.notes?.({ live, desired, changed, changes, restarts }) ?? [])];
 }
 
 /**
@@ -234,11 +233,7 @@ function undeclaredFields(
     ...watched?.(desired),
   };
   const ofAcl = acl?.watched(fields, desired);
-  const watchedFields = withoutCredentials({
-    ...Object.fromEntries(values),
-    ...ofAcl?.values,
-    ...others,
-  });
+  const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...ofAcl?.values, ...others });
   const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
   const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
   const find = undeclaredAmong(
@@ -342,9 +337,7 @@ const DURING_RESTART = ['STOPPING', 'STOPPED', 'UPDATING', 'STARTING'];
 
 function restartOf({ kind, status }: Live, { declaration, interrupted }: Compared, changed: readonly string[]) {
   if (interrupted?.wasRestarting && DURING_RESTART.includes(status)) return 'interrupted';
-  const needsStop = kindOf(kind).fields.some(
-    (field) => field.change === 'restart' && changed.includes(fieldKey(field)),
-  );
+  const needsStop = changesBy(kindOf(kind), 'restart', changed);
   return needsStop && declaration.options['allow_restart'] === true && status === 'RUNNING' ? 'needed' : null;
 }
 

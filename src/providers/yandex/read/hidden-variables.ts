@@ -17,7 +17,7 @@ import {
 } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
-import { fieldKey } from '../define-kind.ts';
+import { changesBy } from '../define-kind.ts';
 import type { Live } from '../live-resource.ts';
 
 const VARIABLES = 'environment';
@@ -99,9 +99,7 @@ function withWarning(live: Live): Live {
 export function withVersion(seen: PresentObservation, live: Live, target: Target): PresentObservation {
   if (live.version === undefined) return seen;
   const { desired, purpose } = target;
-  const deploys =
-    purpose !== 'adopt' &&
-    kindOf(live.kind).fields.some((field) => field.change === 'deploy' && fieldKey(field) in seen.change.diff);
+  const deploys = purpose !== 'adopt' && changesBy(kindOf(live.kind), 'deploy', Object.keys(seen.change.diff));
   const change = { ...seen.change, memory: (deploys ? undefined : versionMemory(live, desired)) ?? {} };
   if (!isAnotherVersion(live, target) || purpose === 'adopt') return { ...seen, change };
   const showsDifference = live.version.showsVariables && VARIABLES in change.diff;

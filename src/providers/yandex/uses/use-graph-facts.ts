@@ -7,7 +7,7 @@ import type { LiveState, ProviderCatalogue } from '../../../core/steps/catalogue
 import { textsIn } from '../../../core/value-paths.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { findKind, kindOf } from '../actions.ts';
-import { alternativesTo, fieldKey } from '../define-kind.ts';
+import { alternativesTo, changesBy } from '../define-kind.ts';
 import { objectsAt } from '../inputs/fields.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { AUTO_DELETED, allUses, type Deployment, type Live } from '../live-resource.ts';
@@ -68,7 +68,7 @@ export function usageOf(live: Live, change: Change, desired: ValueObject, side: 
 }
 
 export function deploys({ kind }: Live, { diff }: Change): boolean {
-  return kindOf(kind).fields.some((field) => field.change === 'deploy' && fieldKey(field) in diff);
+  return changesBy(kindOf(kind), 'deploy', Object.keys(diff));
 }
 
 /** The present deployments that get calls after the update too, with the tags that they keep. */

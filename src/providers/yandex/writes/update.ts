@@ -3,7 +3,7 @@ import { blockedFailure, type Diagnostic, DiagnosticError, diagnostic, failure }
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, omit, type ValueObject } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../write-records.ts';
-import { fieldKey } from '../define-kind.ts';
+import { changesBy, fieldKey } from '../define-kind.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
@@ -78,17 +78,11 @@ export async function updateFrom(write: YcWrite, before: Live, parts: UpdatePart
   const restarts = planned.restart === 'interrupted' || (planned.restart === 'needed' && before.status === 'RUNNING');
   const commandsFrom = (live: Live) => {
     const now = seen(live).change;
-    const actual = withPlannedFields(planned.change, now);
+    const compared = { actual: withPlannedFields(planned.change, now), before: now.before };
     const partlyDeclared = definition.fields.filter((field) => field.comparesDeclaredKeys).map(fieldKey);
     const wholeMaps = Object.entries(live.fields).filter(([key]) => partlyDeclared.includes(key));
     const otherSettings = { ...Object.fromEntries(wholeMaps), ...live.watchedSettings, ...live.otherSettings };
-    return updateWords(operation.declaration, desired, {
-      ...live,
-      otherSettings,
-      restarts,
-      actual,
-      before: now.before,
-    });
+    return updateWords(operation.declaration, desired, { ...live, ...compared, otherSettings, restarts });
   };
   const commands = commandsFrom(before);
   if (commands.length === 0 && !write.isResumed)
@@ -130,9 +124,9 @@ export async function updateFrom(write: YcWrite, before: Live, parts: UpdatePart
 }
 
 /** The fields that an update sends although they may not change. */
-function resentWith({ fields }: KindDefinition, { diff }: Change): readonly string[] {
-  const deploys = fields.some((field) => field.change === 'deploy' && fieldKey(field) in diff);
-  return fields.filter(({ change, isResent }) => isResent || (deploys && change === 'deploy')).map(fieldKey);
+function resentWith(definition: KindDefinition, { diff }: Change): readonly string[] {
+  const deploys = changesBy(definition, 'deploy', Object.keys(diff));
+  return definition.fields.filter(({ change, isResent }) => isResent || (deploys && change === 'deploy')).map(fieldKey);
 }
 
 /** For a write that has succeeded, although `yc` or the cloud has understood these fields otherwise. */

@@ -17,7 +17,7 @@ import { findKind, kindOf } from '../actions.ts';
 import type { ChildKind } from '../children/child.ts';
 import { isChild } from '../children/child.ts';
 import { declaredParent, parseChildId } from '../children/identity.ts';
-import { fieldKey } from '../define-kind.ts';
+import { changesBy, fieldKey } from '../define-kind.ts';
 import type { Update } from '../inputs/change-modes.ts';
 import { isId } from '../inputs/formats.ts';
 import { isReservedLabel } from '../inputs/labels.ts';
@@ -201,8 +201,7 @@ function changeWords(declaration: Declaration, desired: JsonObject, base: Update
   const words = commandOn(definition, 'update', base.id, ...flags);
   const typed = subcommand ? words.toSpliced(definition.command.length + 1, 0, subcommand(desired)) : words;
   const update = flags.length === 0 ? [] : [typed];
-  const changes = (change: Field['change']) =>
-    fields.some((field) => field.change === change && fieldKey(field) in changed);
+  const changes = (way: Field['change']) => changesBy(definition, way, Object.keys(changed));
   return definition.update.commands?.({ ...base, desired, changed, changes, update }) ?? update;
 }
 

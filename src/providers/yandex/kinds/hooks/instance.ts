@@ -1,9 +1,8 @@
 import type { LiveHooks } from '../../hooks.ts';
 import { withAddress } from '../../machine/address-reads.ts';
-import { createMachine } from '../../machine/create.ts';
 import { withFileVersions } from '../../machine/machine-files.ts';
 import { withMetadata } from '../../machine/metadata-reads.ts';
-import { updateMachine } from '../../machine/update.ts';
+import { createMachine, updateMachine } from '../../machine/writes.ts';
 
 export const instance: LiveHooks = {
   resolve: withFileVersions,

@@ -1,20 +1,41 @@
 import { baselineOf } from '../../../core/changes/baseline.ts';
 import { furtherParts, staleBecause } from '../../../core/changes/changed-since-plan.ts';
 import { sentence } from '../../../core/command-hints.ts';
-import { causeOf, DiagnosticError, failure, withLead } from '../../../core/diagnostics.ts';
+import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure, withLead } from '../../../core/diagnostics.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { WriteResult } from '../../write-records.ts';
 import { COMPOSE_FLAG } from '../inputs/machine-settings.ts';
 import type { Live } from '../live-resource.ts';
+import { type PrivateCopy, privateCopy } from '../private-copy.ts';
+import { createOnce, finishCreate } from '../writes/create.ts';
 import { readBeforeUpdate, sendAndRead, sendOne, updateFrom } from '../writes/update.ts';
 import type { YcWrite } from '../writes/write.ts';
 import { readOne } from '../yc/reads.ts';
 import { readNewAddress, withRemovedAddress } from './address-reads.ts';
-import { COMPOSE, contentToSend } from './machine-files.ts';
-import { rememberedMetadata } from './metadata.ts';
+import { COMPOSE, contentToSend, FILES, type MachineFile } from './machine-files.ts';
+import { rememberedMetadata, sentMetadata } from './metadata.ts';
 import { withDeclaredItems } from './metadata-reads.ts';
 import { ADD_ADDRESS, ADDRESS_FIELDS, lostAddressParts, REMOVE_ADDRESS } from './public-address.ts';
+
+/** The private copies of the user data and the Compose file last as long as the command `create`. */
+export async function createMachine(write: YcWrite): Promise<WriteResult> {
+  const { operation, yc } = write;
+  const copies = new Map<MachineFile, PrivateCopy>();
+  const warnings: Diagnostic[] = [];
+  let created: Live;
+  try {
+    for (const file of FILES.filter(({ isSent }) => isSent(operation.desired)))
+      copies.set(file, await privateCopy(await contentToSend(file, operation, yc.files), yc.files, file.noun));
+    created = await createOnce(write, Object.fromEntries([...copies].map(([{ input }, { path }]) => [input, path])));
+  } finally {
+    for (const [{ noun }, copy] of copies) {
+      const detail = `The private copy of the ${noun} could not be removed.`;
+      if (!(await copy.remove())) warnings.push(diagnostic('UNSAFE_PATH', detail, { severity: 'warning' }));
+    }
+  }
+  return await finishCreate(write, created, { metadata: sentMetadata(operation.desired) }, warnings);
+}
 
 /** The output of these verbs is undocumented, so a read confirms them. */
 const READ_BACK = ['add-metadata', 'update-container', 'update-network-interface', REMOVE_ADDRESS, ADD_ADDRESS];
@@ -40,19 +61,14 @@ export async function updateMachine(write: YcWrite): Promise<WriteResult> {
     movedBefore: (next) => (next.includes(ADD_ADDRESS) ? ['nat'] : []),
     send: (words, id) => {
       if (!READ_BACK.includes(words[definition.command.length] ?? '')) return sendOne(write, words, id);
-      return sendAndRead(
-        write,
-        words.map((word) => (word === ipPlaceholder ? (ip ?? word) : word)),
-        id,
-        compose,
-      );
+      const filled = words.map((word) => (word === ipPlaceholder ? (ip ?? word) : word));
+      return sendAndRead(write, filled, id, compose);
     },
     aroundCommands: async (commands, sendThem) => {
       const sends = (verb: string) => commands.some((words) => words.includes(verb));
       if (sends(REMOVE_ADDRESS)) await checkRemovedAddress(write, before);
-      return await (sends(ADD_ADDRESS)
-        ? sendThem().catch((error) => sayIfWithoutAddress(write, before.id, error))
-        : sendThem());
+      const sent = sendThem();
+      return await (sends(ADD_ADDRESS) ? sent.catch((error) => sayIfWithoutAddress(write, before.id, error)) : sent);
     },
   });
 }
