@@ -50,7 +50,7 @@ writeFiles(
 );
 if (listed) console.log(`next: remove the row of "${words}" from ${UNDECLARABLE}`);
 console.log(`next: state its roles in src/providers/yandex/kinds/${stem}.ts, which does not compile without them`);
-console.log('next: give the kind its fields, and fill in the tables of docs/adding-a-kind.md#a-yandex-kind');
+console.log('next: give the kind its fields, and fill in the tables of docs/maintainers/adding-a-yandex-kind.md');
 console.log(`next: npx vitest run ${testPath}`);
 
 function kindText() {

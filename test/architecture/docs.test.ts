@@ -13,7 +13,7 @@ const PAGES = new Map(
 const FULL_PATH = /(?<![\w./-])(?:docs|fixtures|scripts|src|test)\/[\w./<>*-]*/g;
 /** A source file that is named by the end of its path, such as `generic/locks.ts`. */
 const PATH_END = /^[\w/-]+\.(?:ts|mjs)$/;
-/** Placeholders, a user's own script, and the files that docs/adding-a-kind.md has its reader write. */
+/** Placeholders, a user's own script, and the files that the page on adding a Google kind has its reader write. */
 const EXAMPLE = /[<*]|^scripts\/startup\.sh$|\/pubsub-schema\./;
 
 function filesBelow(folder: string): string[] {

@@ -9,7 +9,7 @@ const CLASSING_TESTS = [
   'test/providers/google/effects-of-every-kind.test.ts',
   'test/providers/kit/dangers-of-every-kind.test.ts',
 ];
-/** A contributor who follows docs/adding-a-kind.md has these files already. */
+/** A contributor who follows docs/maintainers/adding-a-google-kind.md has these files already. */
 const WRITTEN = ['src/providers/google/services/pubsub/pubsub-schema.ts', 'fixtures/kinds/pubsub-schema.yaml'];
 
 test('a kind as new:kind writes it passes its own test and the test of all examples', {
