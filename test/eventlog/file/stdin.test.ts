@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
 import { openStreamLog, type StreamLogOptions } from '../../../src/eventlog/file/stdin.ts';
 import { reply } from '../../support/ehdb/server.ts';
+import { NOWHERE } from '../../support/temporary-folder.ts';
 import { made, refusalOf } from '../support/ehdb.ts';
 import { context, factOf, factRow } from '../support/facts.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
@@ -85,7 +86,7 @@ test('a stream that breaks off is an error, not a shorter log', async () => {
 });
 
 test('fails when stdin cannot be spooled to disk', async () => {
-  const log = openStreamLog({ input: Readable.from(['x']), spoolFolder: '/nowhere/at/all' });
+  const log = openStreamLog({ input: Readable.from(['x']), spoolFolder: NOWHERE });
   expect((await refusalOf(log.read('cloud'))).code).toBe('LOG_INVALID');
 });
 

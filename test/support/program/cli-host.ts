@@ -5,7 +5,7 @@ import type { Host, OutputStream } from '../../../src/cli/host/host.ts';
 import { runCli } from '../../../src/cli/program.ts';
 import type { SignalName } from '../../../src/library/exit-codes.ts';
 import { hurriedTiming } from '../fake-clock.ts';
-import { temporaryFolder } from '../temporary-folder.ts';
+import { NOWHERE, temporaryFolder } from '../temporary-folder.ts';
 import { runnerInside } from '../yc-inside.ts';
 import { type Ended, environment, type SpawnOptions } from './cli-process.ts';
 
@@ -52,9 +52,9 @@ export function fakeHost(options: FakeHostOptions = {}): FakeHost {
     },
   });
   return {
-    cwd: options.cwd ?? '/nowhere',
+    cwd: options.cwd ?? NOWHERE,
     env: options.env ?? {},
-    home: options.home ?? '/nowhere/home',
+    home: options.home ?? `${NOWHERE}/home`,
     user: 'tester',
     uid: options.uid ?? null,
     hostname: options.hostname ?? 'test-host',
