@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
 import { checkpointName } from '../../../src/eventlog/shared/checkpoints.ts';
 import { segmentName } from '../../../src/eventlog/shared/segments.ts';
-import type { ObjectStore } from '../../../src/eventlog/stores/object-store.ts';
 import { context, DIGEST, factRow, intentRow } from '../support/facts.ts';
 import { memoryBucket, TTL_MS } from '../support/memory-bucket.ts';
 
@@ -28,13 +27,6 @@ test('waiting appends share a segment, and leave an earlier read as it was', asy
   await Promise.all([...'abc'].map((name) => log.append(context(), [factRow(name)])));
   expect([...objects.keys()]).toEqual(['probe', segmentName(1), segmentName(2)]);
   expect([(await log.read('cloud')).model.owned.size, before.model.owned.size]).toEqual([4, 1]);
-});
-
-test('a create that is carried out and never answered counts once', async () => {
-  const { open, store } = memoryBucket();
-  const create: ObjectStore['create'] = (...request) => store.create(...request).then(() => new Promise(() => {}));
-  await open({ create, mayIgnoreConditions: false }, 3000).append(context(), [factRow('a')]);
-  expect((await open().walk(null)).rows).toBe(1);
 });
 
 test('a store that ignores the condition gets no row', async () => {

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { hintText } from '../../../../src/core/command-hints.ts';
 import { DEFAULT_SCOPES, googleSource } from '../../../../src/providers/google/transport/auth.ts';
 import { signInAgain } from '../../../../src/providers/google/transport/credential-files.ts';
+import { startLimitWhen } from '../../../support/time-limits.ts';
 
 const ROBOT = 'infra@acme-admin.iam.gserviceaccount.com';
 
@@ -29,6 +30,9 @@ const MINUTE = 60_000;
 const tokenNumber = (number: number) => ({ kind: 'token', token: `token-${number}` });
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
+
+// A renewal that takes two seconds would leave the caller with the old token.
+beforeEach(() => startLimitWhen(2000, () => false));
 
 afterEach(() => void vi.useRealTimers());
 

@@ -4,12 +4,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { HttpResponseResolver } from 'msw';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { detailText } from '../../../../src/core/diagnostics.ts';
 import { CLOUD_ENDPOINTS } from '../../../../src/core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec } from '../../../../src/core/steps/step.ts';
 import type { CredentialRequest, ResolvedCredential } from '../../../../src/providers/google/transport/credentials.ts';
 import { resolveCredential } from '../../../../src/providers/google/transport/credentials.ts';
+import { startLimitWhen } from '../../../support/time-limits.ts';
 import { withTexts } from '../../../support/with-texts.ts';
 import type { SeenRequest } from './loopback.ts';
 import { json, raw, serve } from './loopback.ts';
@@ -19,6 +20,9 @@ beforeAll(async () => {
   folder = await mkdtemp(path.join(tmpdir(), 'credentials-'));
 });
 afterAll(() => rm(folder, { recursive: true }));
+
+// A renewal that takes two seconds would leave the caller with the old token.
+beforeEach(() => startLimitWhen(2000, () => false));
 
 const AUTH: AuthSpec = { type: 'gcp_adc', credential: null, scopes: [], token: null, tokenEnv: null };
 const BEARER: AuthSpec = { ...AUTH, type: 'bearer' };
