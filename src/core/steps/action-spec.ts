@@ -583,6 +583,33 @@ export interface ResourceTraits {
   readonly dangersOfDefaults?: (desired: ValueObject) => readonly FieldDanger[];
 }
 
+export const USUAL_TRAITS: ResourceTraits = {
+  protectedByDefault: false,
+  takesContents: false,
+  isContainer: false,
+  endsWithContainer: true,
+  holdsData: false,
+  losesData: false,
+  canBeGuarded: false,
+  takesOthersAlong: false,
+  inheritsGuard: false,
+  hasFirmProtection: false,
+  isKey: false,
+  isGrant: false,
+  isDestroyedLater: false,
+  hasUnlistedUsers: false,
+  hasListedUsers: false,
+  yieldsToContainer: false,
+  mayBeBuiltInPart: false,
+  onlyPoints: false,
+  hasRevisions: false,
+  rolledOutFields: null,
+  memberOf: [],
+  isElement: false,
+  isProjectWide: false,
+  isUpkeep: false,
+};
+
 /** The protection that follows from one resource's field values, in addition to the traits of its type. */
 export interface DataState {
   /** The name of the field that turns the cloud's deletion protection on. Null if that protection is off. */

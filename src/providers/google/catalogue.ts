@@ -1,10 +1,10 @@
-import type {
-  Declaration,
-  MappedForeign,
-  NamedWithin,
-  Placed,
-  PlannedRequest,
-  ResourceTraits,
+import {
+  type Declaration,
+  type MappedForeign,
+  type NamedWithin,
+  type Placed,
+  type PlannedRequest,
+  USUAL_TRAITS,
 } from '../../core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import { baseUrlOf, cloudUrl } from '../../core/steps/service-short-names.ts';
@@ -208,33 +208,6 @@ export const googleCatalogue: ProviderCatalogue = {
     },
   },
   labels: null,
-};
-
-const USUAL_TRAITS: ResourceTraits = {
-  protectedByDefault: false,
-  takesContents: false,
-  isContainer: false,
-  endsWithContainer: true,
-  holdsData: false,
-  losesData: false,
-  canBeGuarded: false,
-  takesOthersAlong: false,
-  inheritsGuard: false,
-  hasFirmProtection: false,
-  isKey: false,
-  isGrant: false,
-  isDestroyedLater: false,
-  hasUnlistedUsers: false,
-  hasListedUsers: false,
-  yieldsToContainer: false,
-  mayBeBuiltInPart: false,
-  onlyPoints: false,
-  hasRevisions: false,
-  rolledOutFields: null,
-  memberOf: [],
-  isElement: false,
-  isProjectWide: false,
-  isUpkeep: false,
 };
 
 const kindOfType = once((resourceType) => definitionOf(resourceType, ''));

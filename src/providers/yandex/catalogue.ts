@@ -1,12 +1,13 @@
 import { isSameRole } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
-import type {
-  ChangeContext,
-  Declaration,
-  Placed,
-  PlannedRequest,
-  ResourceTraits,
+import {
+  type ChangeContext,
+  type Declaration,
+  type Placed,
+  type PlannedRequest,
+  type ResourceTraits,
+  USUAL_TRAITS,
 } from '../../core/steps/action-spec.ts';
 import type { Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -224,24 +225,9 @@ function traitsOf(resourceType: string): ResourceTraits {
   } = findKind(resourceType) ?? {};
   const { isContainer = false, isProjectOrFolder = false, mustBeEmpty = false } = traits;
   return {
-    protectedByDefault: false,
-    takesContents: false,
+    ...USUAL_TRAITS,
     endsWithContainer: false,
-    isDestroyedLater: false,
-    hasUnlistedUsers: false,
-    hasListedUsers: false,
-    yieldsToContainer: false,
-    mayBeBuiltInPart: false,
-    onlyPoints: false,
-    hasRevisions: false,
-    rolledOutFields: null,
-    memberOf: [],
-    isElement: false,
-    isProjectWide: false,
-    isUpkeep: false,
-    hasFirmProtection: false,
     ignoresConsent: false,
-    takesOthersAlong: false,
     holdsData: data === 'protected',
     // Buckets and registries are the ones that must be empty.
     isDatabaseOrSecret: data === 'protected' && !mustBeEmpty,

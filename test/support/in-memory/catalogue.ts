@@ -1,12 +1,13 @@
 import { isSameRole } from '../../../src/core/changes/dangers.ts';
 import { diffFields } from '../../../src/core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import type {
-  ChangeContext,
-  Declaration,
-  InputProblem,
-  LinkResult,
-  PlannedRequest,
+import {
+  type ChangeContext,
+  type Declaration,
+  type InputProblem,
+  type LinkResult,
+  type PlannedRequest,
+  USUAL_TRAITS,
 } from '../../../src/core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../../src/core/steps/catalogue.ts';
 import type { GuardSpec, Step } from '../../../src/core/steps/step.ts';
@@ -71,30 +72,10 @@ export const memoryCatalogue: ProviderCatalogue = {
         )
       : [],
   traitsOf: (resourceType) => ({
-    protectedByDefault: false,
+    ...USUAL_TRAITS,
     takesContents: resourceType === 'box',
     isContainer: true,
     endsWithContainer: resourceType !== 'box',
-    holdsData: false,
-    losesData: false,
-    canBeGuarded: false,
-    takesOthersAlong: false,
-    inheritsGuard: false,
-    hasFirmProtection: false,
-    isKey: false,
-    isGrant: false,
-    isDestroyedLater: false,
-    hasUnlistedUsers: false,
-    hasListedUsers: false,
-    yieldsToContainer: false,
-    mayBeBuiltInPart: false,
-    onlyPoints: false,
-    hasRevisions: false,
-    rolledOutFields: null,
-    memberOf: [],
-    isElement: false,
-    isProjectWide: false,
-    isUpkeep: false,
   }),
   requests,
   readRequests: (declaration, desired) => [request('GET', declaration.action.resourceType, desired, null)],
