@@ -72,9 +72,9 @@ function watchedBy({ ALL_KINDS, undeclaredOf, watchedSettingsOf }, kind) {
     kind,
     fields: Object.fromEntries(returned.map(({ input, needs }) => [needs?.field ?? input.key, 'sample'])),
     labels: {},
-    // Up to 0.14.0, a kind's rules had no groups.
-    metadata: (definition.requests ?? definition).hasMetadata && {},
+    metadata: kind === 'instance' && {},
     otherSettings: otherSettingsOf(definition),
+    // Up to 0.14.0, a kind's rules had no groups.
     watchedSettings: watchedSettingsOf?.(definition.watching ? definition : kind, {}),
   };
   return Object.keys(undeclaredOf(live)({}).live).filter((key) => !NEVER_MISSED.includes(key));

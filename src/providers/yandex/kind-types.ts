@@ -416,8 +416,6 @@ interface RequestRules {
   /** The word that follows `create` and `update`. */
   readonly subcommand?: (desired: JsonObject) => string;
   readonly getFlags?: Words;
-  /** Only `get --full` shows its metadata. */
-  readonly hasMetadata?: true;
   readonly labelsFlag?: string;
   /** `yc` has no `add-labels` for it, so the whole map is sent. */
   readonly replacesLabels?: true;

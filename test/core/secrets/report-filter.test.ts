@@ -96,8 +96,8 @@ test('an element with brackets in its name is filtered like any other', () => {
 
 test("no free text of a Yandex kind shows a token, and no field of it shows a URL's query", () => {
   const free = /^serverless.* environment$| (variables|args|command|payload|spec|policy|metadata)$/;
-  const tried = ALL_KINDS.flatMap(({ kind, fields, requests }) =>
-    [...fields.map(({ input }) => input.key), ...(requests.hasMetadata ? ['metadata'] : [])]
+  const tried = ALL_KINDS.flatMap(({ kind, fields, isMachine }) =>
+    [...fields.map(({ input }) => input.key), ...(isMachine ? ['metadata'] : [])]
       .filter((path) => !/description|cron|^(role|subject|member)$/.test(path))
       .map((path) => ({ kind, path, text: free.test(`${kind} ${path}`) ? TOKEN : `https://acme.example/?v=${TOKEN}` })),
   );

@@ -343,11 +343,9 @@ test("beside a state, Yandex's free texts are compared and never shown", async (
       "yandex_storage_bucket policy.Statement",
     ]
   `);
-  const free = ALL_KINDS.flatMap(({ kind, fields, requests }) => {
+  const free = ALL_KINDS.flatMap(({ kind, fields, isMachine }) => {
     const keys = fields.filter(({ mayHoldSecrets }) => mayHoldSecrets).map(({ input }) => input.key);
-    return [...keys, ...(requests.hasMetadata ? ['metadata'] : [])].map(
-      (key) => `${kind.replace(/^serverless/, '')} ${key}`,
-    );
+    return [...keys, ...(isMachine ? ['metadata'] : [])].map((key) => `${kind.replace(/^serverless/, '')} ${key}`);
   });
   expect(
     free.filter((field) => !differences.some((one) => one.includes(field))),

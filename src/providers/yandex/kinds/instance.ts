@@ -268,7 +268,6 @@ export const instance = defineKind({
     blocking: ({ uses, madeFor, fields }) =>
       madeFor?.kind === 'kubernetes_node_group' ? uses.filter((one) => one !== fields['service_account_id']) : uses,
   },
-  requests: { hasMetadata: true },
   health: { readyStatus: 'RUNNING' },
   create: {
     flags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],

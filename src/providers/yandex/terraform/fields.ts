@@ -69,9 +69,9 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
     ...withoutPaths(declaredAmong({ ...copy, fields }), unsure.concat(repeated)),
     ...(code && codeId ? { [code.field]: codeId } : {}),
   };
-  const { hasMetadata } = kindOf(kind).requests;
-  const further = { folder_id: copy.folderId, ...(hasMetadata && machineSettings(around.bootDisk, ip)) };
-  const metadata = hasMetadata && mapMembers(objectOf(values['metadata']), (value) => String(value));
+  const { isMachine } = kindOf(kind);
+  const further = { folder_id: copy.folderId, ...(isMachine && machineSettings(around.bootDisk, ip)) };
+  const metadata = isMachine && mapMembers(objectOf(values['metadata']), (value) => String(value));
   const watched = watchedFieldsOf({ ...copy, fields }, further, metadata)(desired);
   const marks = omit(baselineOf(watched), [RECORDED]);
   const known = { resource, fields, marks, unsure, closed: around.closed };

@@ -79,7 +79,7 @@ async function observeListed(definition: KindDefinition, target: Target, reads: 
   const id = target.resourceId ?? '';
   const [found, metadata] = await together([
     readUsed(definition, id, reads),
-    definition.requests.hasMetadata ? readMetadata(definition, id, reads) : Promise.resolve(undefined),
+    definition.isMachine ? readMetadata(definition, id, reads) : Promise.resolve(undefined),
   ]);
   if (found === null) return null;
   if (found.undeclarable !== undefined) return existing(target);
@@ -90,7 +90,7 @@ async function observeListed(definition: KindDefinition, target: Target, reads: 
   const live: Live = { ...whole, warnings, isMetadataPresumed: isUnread };
   const further = {
     folder_id: live.folderId,
-    ...(definition.requests.hasMetadata && (await ofMachine(live, target, there))),
+    ...(definition.isMachine && (await ofMachine(live, target, there))),
   };
   const compared = compareWithCode(withOwnRules(live, target), target);
   const seen: PresentObservation = {
