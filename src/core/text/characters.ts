@@ -16,3 +16,7 @@ export function refusedCharacter(text: string, allowed: RegExp): string {
 export function inAnyCase(words: readonly string[]): string {
   return `(?:${words.join('|').replace(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`)})`;
 }
+
+export function camelCase(key: string): string {
+  return key.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+}

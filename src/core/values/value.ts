@@ -97,6 +97,15 @@ export function lazily<T extends object>(build: () => T): () => T {
   return () => (built ??= build());
 }
 
+/** Null if `read` throws. For input that may be anything, and whose parser's message is of no use. */
+export function orNull<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch {
+    return null;
+  }
+}
+
 /** Whether two JSON values are equal: key order doesn't matter, order in lists does. */
 export function jsonEquals(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return (a ?? null) === (b ?? null);

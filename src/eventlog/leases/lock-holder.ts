@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import * as z from 'zod/mini';
-import { lazily } from '../../core/values/value.ts';
+import { lazily, orNull } from '../../core/values/value.ts';
 import { systemCode } from '../problems.ts';
 
 const lockHolder = lazily(() => {
@@ -43,9 +43,9 @@ export const LOST: LockHolder = {
 // Every append takes a lock, and these don't change while the process lives.
 const ownStart = lazily(() => ({ started: readProcess(process.pid)?.started ?? null }));
 const thisSystem = lazily(() => ({
-  boot: attempt(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()),
-  machine: attempt(() => readFileSync('/etc/machine-id', 'utf8').trim() || null),
-  pid_namespace: attempt(() => readlinkSync('/proc/self/ns/pid')),
+  boot: orNull(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()),
+  machine: orNull(() => readFileSync('/etc/machine-id', 'utf8').trim() || null),
+  pid_namespace: orNull(() => readlinkSync('/proc/self/ns/pid')),
 }));
 
 /** A fresh holder: this process. */
@@ -63,7 +63,7 @@ export function thisProcess(locks: string, actor: { readonly user: string; reado
 }
 
 export function parseHolder(content: string): LockHolder | null {
-  return attempt(() => lockHolder().parse(JSON.parse(content)));
+  return orNull(() => lockHolder().parse(JSON.parse(content)));
 }
 
 /** Whether the holder's process still runs, as far as `host` can prove it. */
@@ -94,17 +94,9 @@ function exists(pid: number): boolean {
 
 /** Start time and whether it is a zombie; null where the system doesn't show it. */
 function readProcess(pid: number): { readonly started: string | null; readonly ended: boolean } | null {
-  const stat = attempt(() => readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  const stat = orNull(() => readFileSync(`/proc/${pid}/stat`, 'utf8'));
   if (stat === null) return null;
   // The command's name is in brackets and may contain any character. The state is the next field.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return { started: fields[19] ?? null, ended: fields[0] === 'Z' || fields[0] === 'X' };
-}
-
-function attempt<T>(read: () => T): T | null {
-  try {
-    return read();
-  } catch {
-    return null;
-  }
 }

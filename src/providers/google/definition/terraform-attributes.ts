@@ -1,5 +1,5 @@
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
-import type { Json, JsonObject } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, orNull } from '../../../core/values/value.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
 
 /** The reasons for which an import leaves something out, as the playbook and `left_out` show them. */
@@ -307,11 +307,7 @@ export function late(position: number, field: string): string {
 
 /** Terraform holds some objects as `jsonencode` text. Null if the text is not JSON. */
 export function parsed(text: string): Json {
-  try {
-    return text.includes('\\u0000') ? null : JSON.parse(text);
-  } catch {
-    return null;
-  }
+  return text.includes('\\u0000') ? null : orNull(() => JSON.parse(text));
 }
 
 export function unlessUntranslatable<T>(translate: () => T): T | null {

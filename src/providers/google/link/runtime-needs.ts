@@ -15,6 +15,7 @@ import {
   textAt,
 } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
+import { DEFAULT_ACCOUNT } from '../definition/field-facts.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { PROJECT_URN } from '../names.ts';
 import { allowsIngress } from '../services/compute/network-access.ts';
@@ -39,7 +40,6 @@ const NOT_NEEDS = ['name', 'parent', 'selfLink', ...CONVENTIONS.flatMap(({ userF
 const ADDRESS_FIELDS = ['address', ...CONVENTIONS.flatMap(({ addressFields = [] }) => addressFields), 'host', 'uri'];
 export const IDENTITY_FIELD = /service_?account|identity/i;
 export const ACCOUNT = /[\w.-]+@[\w.-]+\.gserviceaccount\.com/g;
-const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;
 const SERVICE_AGENT = /^service-|@(cloudservices|gcp-sa-[\w.-]+)\./;
 const LOCATION = /^(projects|folders|organizations)\/[^/]+(\/global|\/(locations|regions|zones)\/[^/]+)?$/;
 const IP_ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/;

@@ -12,6 +12,7 @@ import {
   withKeptSecrets,
 } from '../../../core/policies/catalogue.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
+import { camelCase } from '../../../core/text/characters.ts';
 import { valueAt, withValue } from '../../../core/value-paths.ts';
 import { unknownTest } from '../../../core/values/placeholders.ts';
 import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
@@ -207,10 +208,6 @@ export const shapeOfWritten = once((kind: ResourceDefinition): FieldShape => {
     ]),
   );
 });
-
-function camelCase(key: string): string {
-  return key.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase());
-}
 
 function inCamelCase(fields: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(fields).map(([key, value]) => [camelCase(key), value]));

@@ -6,7 +6,15 @@ import type { Hint } from '../../../core/command-hints.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
 import { parseUrl } from '../../../core/text/urls.ts';
-import { type EnvVars, isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import {
+  type EnvVars,
+  isJsonObject,
+  type JsonObject,
+  listOf,
+  objectOf,
+  orNull,
+  textAt,
+} from '../../../core/values/value.ts';
 import { SIGN_IN, signInAs } from './gcloud-command.ts';
 
 /** A credential file's JSON for google-auth-library. Only its `type` may be shown. */
@@ -107,7 +115,7 @@ async function readCredentialFile(name: string, role: string, schema: z.ZodMiniT
   const content = await readSmallFile(name);
   if (content === 'missing') return null;
   if (content === null) throw badFile(role, "the file can't be read, is not a regular file, or is too large");
-  const json = parseJson(content.text);
+  const json: unknown = orNull(() => JSON.parse(content.text));
   if (!isJsonObject(json)) throw badFile(role, 'the file is not a JSON object');
   const parsed = schema.safeParse(json);
   if (!parsed.success) throw badFile(role, explain(parsed.error));
@@ -128,14 +136,6 @@ async function readSmallFile(file: string): Promise<{ readonly text: string } | 
     }
   } catch (error) {
     return error instanceof Error && 'code' in error && error.code === 'ENOENT' ? 'missing' : null;
-  }
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
   }
 }
 

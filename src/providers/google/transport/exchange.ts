@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { textHider } from '../../../core/secrets/text-hider.ts';
 import { exceededLimit } from '../../../core/text/json-limits.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, orNull } from '../../../core/values/value.ts';
 import { type Answered, HttpClient, type Limits, type Unanswered } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { ApiCall } from './client.ts';
@@ -53,10 +53,6 @@ function parseBody(body: Buffer, secrets: readonly string[]): JsonObject | null 
     if (!isJsonObject(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [hide(key), clean(item)]));
   };
-  try {
-    const value: Json = mayHoldSecret ? clean(JSON.parse(text)) : JSON.parse(text);
-    return isJsonObject(value) ? value : null;
-  } catch {
-    return null;
-  }
+  const value: Json = orNull(() => (mayHoldSecret ? clean(JSON.parse(text)) : JSON.parse(text)));
+  return isJsonObject(value) ? value : null;
 }

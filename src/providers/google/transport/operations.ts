@@ -26,6 +26,9 @@ export type Unfinished =
 type OperationState = Sent | { readonly kind: 'running'; readonly name: string };
 export type OperationReader = (service: GoogleService, body: JsonObject) => OperationState;
 
+/** For a method that returns no operation. */
+export const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
+
 export interface Polling {
   readonly client: GoogleClient;
   readonly service: GoogleService;
@@ -125,7 +128,7 @@ function pollOnce(name: string, { client, service, signal }: Polling, leftMs: nu
   return client.call({ service, method: 'GET', path: name, repeatability: 'read', budgetMs, signal });
 }
 
-function isNotFound(answer: ApiResult): boolean {
+export function isNotFound(answer: ApiResult | Sent): boolean {
   return answer.kind === 'refused' && answer.failure.status === 404;
 }
 

@@ -9,7 +9,7 @@ import type { WriteOperation, WriteResult } from '../../write-records.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import type { OperationReader, Sent } from '../transport/operations.ts';
+import { answeredAtOnce, type OperationReader, type Sent } from '../transport/operations.ts';
 import { sendWhenFree } from './busy-retries.ts';
 import { operationReader } from './operation-reader.ts';
 import { readAgain, whyNotToSend } from './rereading.ts';
@@ -33,8 +33,6 @@ interface Sending {
 function readerOf({ prefix, scope = '' }: Operations): OperationReader {
   return operationReader({ collection: { api: { prefix }, base: '' }, name: scope, collectionName: scope });
 }
-
-const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 /** The write of a step that takes one request. It is never retried blindly: a read shows whether it took effect. */
 export class CheckedWrite {

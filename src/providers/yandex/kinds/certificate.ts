@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import * as z from 'zod/mini';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
-import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { listAt, orNull, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
 import { defineKind, descriptionUpTo, protectionObstacle } from '../define-kind.ts';
@@ -105,22 +105,14 @@ function checkChallenge(values: ValueObject): readonly InputProblem[] {
 }
 
 function checkPair(contents: ReadonlyMap<string, Buffer>, desired: ValueObject): readonly InputProblem[] {
-  const first = parsed(() => new X509Certificate(contents.get('chain_file') ?? ''));
+  const first = orNull(() => new X509Certificate(contents.get('chain_file') ?? ''));
   if (first === null) return [problem(['chain_file'], 'The chain does not start with a certificate in PEM format.')];
   const serial = plainSerial(first.serialNumber);
   if (serial !== textAt(desired, 'serial')) {
     const hint = `If it is the right one, set serial: "${serial}".`;
     return [problem(['serial'], "The chain's first certificate has another serial number.", 'INVALID_VALUE', hint)];
   }
-  const key = parsed(() => createPrivateKey(contents.get('key_file') ?? ''));
+  const key = orNull(() => createPrivateKey(contents.get('key_file') ?? ''));
   if (key === null) return [problem(['key_file'], 'The private key must be in PEM format, without a passphrase.')];
   return first.checkPrivateKey(key) ? [] : [problem(['key_file'], 'The private key is not that of the certificate.')];
-}
-
-function parsed<T>(parse: () => T): T | null {
-  try {
-    return parse();
-  } catch {
-    return null;
-  }
 }

@@ -1,6 +1,6 @@
-import { randomInt } from 'node:crypto';
 import * as z from 'zod/mini';
 import { failure } from '../../../core/diagnostics.ts';
+import { DEFAULT_PASSWORD_LENGTH, generatedPassword } from '../../../core/secrets/generated-password.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import {
   displayObject,
@@ -31,15 +31,13 @@ import type { ChildChange, ChildCommands, Inspected, Inspection, KindDefinition 
 import { freeText, id, listOf, timestamp, word } from '../yc/response-schemas.ts';
 import { lockboxSecret } from './lockbox-secret.ts';
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const DEFAULT_LENGTH = 32;
 const MOST_BYTES = 65_536;
 
 const sizeProblem = (value: string) => (Buffer.byteLength(value) > MOST_BYTES ? 'is larger than 64 KiB' : null);
 
 const GENERATE = asStatic(
   objectField('generate', [numberField('length', { min: 8, max: 1024, isStatic: true })], (given) =>
-    accepted({ length: DEFAULT_LENGTH, ...given }),
+    accepted({ length: DEFAULT_PASSWORD_LENGTH, ...given }),
   ),
 );
 
@@ -185,15 +183,11 @@ function newValues({ desired, actual }: ChildChange, secrets: ReadonlyMap<string
       return [[key, secrets.get('entries' in desired ? dataPath(index) : 'data') ?? ''] as const];
     const isKept =
       ours.includes(key) && earlier.some((one) => one['key'] === key && jsonEquals(one['generate'], generate));
-    return isKept ? [] : [[key, generated(Number(objectOf(generate)['length']))] as const];
+    return isKept ? [] : [[key, generatedPassword(Number(objectOf(generate)['length']))] as const];
   });
   if (values.reduce((bytes, [, value]) => bytes + Buffer.byteLength(value), 0) > MOST_BYTES)
     throw failure('INVALID_VALUE', 'The values of a version may have 64 KiB in all; nothing was sent.');
   return Object.fromEntries(values);
-}
-
-function generated(length: number): string {
-  return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
 }
 
 /** The step's newest version goes last, so that an interrupted delete is found again. A plan lists all that may be needed. */

@@ -1,7 +1,7 @@
 // The checks that user data and a Compose file share. No message quotes a file, so they give line numbers.
 import { type Document, parseDocument } from 'yaml';
 import { type Code, shortList } from '../../../core/diagnostics.ts';
-import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
+import { isJsonObject, type JsonObject, orNull } from '../../../core/values/value.ts';
 
 /** `detail` continues a sentence that starts with the file's name. */
 export interface Flaw {
@@ -21,21 +21,12 @@ export interface CheckedText {
 export function parseMap(text: string): { readonly document: Document; readonly config: JsonObject } | Flaw {
   // Every scalar stays text, so that `0644` and `yes` reach the machine as they were written.
   const document = parseDocument(text, { schema: 'failsafe', logLevel: 'error' });
-  const config = contentOf(document);
-  if (config !== null) return { document, config };
+  // `toJS` throws on aliases that are missing, circular or too many.
+  const config: unknown = orNull(() => JSON.parse(JSON.stringify(document.toJS())));
+  if (document.errors.length === 0 && isJsonObject(config)) return { document, config };
   const line = document.errors[0]?.linePos?.[0].line;
   const hint = line === undefined ? 'Start each top-level line with a key and a colon.' : `See its line ${line}.`;
   return { detail: 'must be one YAML map or JSON object, with no key twice.', hint };
-}
-
-function contentOf(document: Document): JsonObject | null {
-  try {
-    // Throws on aliases that are missing, circular or too many.
-    const value: unknown = JSON.parse(JSON.stringify(document.toJS()));
-    return document.errors.length === 0 && isJsonObject(value) ? value : null;
-  } catch {
-    return null;
-  }
 }
 
 export function linesWith(text: string, pattern: RegExp): readonly number[] {

@@ -4,7 +4,7 @@ import { steadyBackoff } from '../../../core/backoff.ts';
 import { advice, finished } from '../../../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import { type JobAccess, REACHING_THE_LOG } from '../../../core/job-sign-in.ts';
-import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, objectOf, orNull, textAt } from '../../../core/values/value.ts';
 import type { Answered, Unanswered } from '../../../http/client.ts';
 import type { JobSignInRequest } from '../../job-sign-in.ts';
 
@@ -97,9 +97,5 @@ function reasonOf(result: Result): string {
 
 /** Empty unless the bytes are a JSON object. */
 function jsonIn(bytes: Buffer): JsonObject {
-  try {
-    return objectOf(JSON.parse(bytes.toString()));
-  } catch {
-    return {};
-  }
+  return objectOf(orNull(() => JSON.parse(bytes.toString())));
 }

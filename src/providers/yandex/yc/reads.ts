@@ -106,7 +106,7 @@ interface Question {
   readonly words: Words;
 }
 
-function badAnswer({ subject, words }: Question, detail: string, code: Code = 'INVALID_RESPONSE'): YcError {
+export function badAnswer({ subject, words }: Question, detail: string, code: Code = 'INVALID_RESPONSE'): YcError {
   return new YcError(subject, { code, detail }, words);
 }
 

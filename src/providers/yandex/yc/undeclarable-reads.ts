@@ -1,6 +1,5 @@
 // Reads of the kinds that no step can declare. Each throws YcError.
 import * as z from 'zod/mini';
-import type { Code } from '../../../core/diagnostics.ts';
 import { textsIn, valueAt } from '../../../core/value-paths.ts';
 import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
 import { together } from '../../kit/reader-support.ts';
@@ -9,7 +8,7 @@ import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { usedIdsIn } from '../uses/used-ids.ts';
 import { isRefusal, OTHER_NOT_FOUND, YcError } from './errors.ts';
-import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
+import { badAnswer, nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
 import { creationTimeOf, id, int, lastUseOf, word } from './response-schemas.ts';
 import { API_LIMIT } from './settings.ts';
 import { API_KEYS, type OtherKind } from './undeclarable-kinds.ts';
@@ -98,18 +97,14 @@ function sizesOf({ config, size, ...own }: z.infer<typeof row>): JsonObject {
   return { resource_preset_id, disk_type_id, disk_size, storage_size };
 }
 
-function badAnswer(subject: string, words: Words, detail: string, code: Code = 'INVALID_RESPONSE'): YcError {
-  return new YcError(subject, { code, detail }, words);
-}
-
 /** Without `--limit`, `yc` lists as many rows as the API gives. It may wrap a parent's rows in an object, under `listKey`. */
 async function readRows(yc: Yc, words: Words, subject: string, listKey?: string): Promise<readonly unknown[]> {
   const answer = (await readDocument(yc, words, subject)) ?? [];
   const page = listKey !== undefined && isJsonObject(answer) ? answer : null;
   const rows = page === null ? answer : Object.keys(page).length === 0 ? [] : page[listKey ?? ''];
-  if (!Array.isArray(rows)) throw badAnswer(subject, words, 'the response is not a list.');
+  if (!Array.isArray(rows)) throw badAnswer({ subject, words }, 'the response is not a list.');
   if (rows.length < API_LIMIT && !page?.['next_page_token']) return rows;
-  throw badAnswer(subject, words, `it has ${rows.length} rows, and yc can't list more.`, 'INCOMPLETE_INVENTORY');
+  throw badAnswer({ subject, words }, `it has ${rows.length} rows, and yc can't list more.`, 'INCOMPLETE_INVENTORY');
 }
 
 /** All resources of the kind in the folder. */
@@ -137,13 +132,13 @@ export async function listApiKeys(yc: Yc, accounts: readonly Pick<Live, 'id'>[])
 async function accountsOf(yc: Yc): Promise<readonly Pick<Live, 'id'>[]> {
   const [subject, words] = ['The list of service accounts', ['iam', 'service-account', 'list']];
   const accounts = z.array(z.object({ id })).safeParse(await readRows(yc, words, subject)).data;
-  if (accounts === undefined) throw badAnswer(subject, words, 'a row has an unknown shape.');
+  if (accounts === undefined) throw badAnswer({ subject, words }, 'a row has an unknown shape.');
   return accounts;
 }
 
 function resourcesOf(yc: Yc, kind: OtherKind, rows: readonly unknown[], read: { subject: string; words: Words }) {
   const found = rows.flatMap((one) => resourceOf(kind, one, yc) ?? []);
-  if (found.length < rows.length) throw badAnswer(read.subject, read.words, 'a row has an unknown shape.');
+  if (found.length < rows.length) throw badAnswer(read, 'a row has an unknown shape.');
   return found;
 }
 
@@ -156,7 +151,7 @@ export async function getOther(yc: Yc, kind: OtherKind, value: string): Promise<
   const asked = { kind: (kind.command.at(-1) ?? '').replaceAll('-', '_'), by: 'id', value } as const;
   try {
     const found = resourceOf(kind, await readDocument(yc, words, subject, asked), yc);
-    if (found?.id !== value) throw badAnswer(subject, words, 'the response is about another resource.');
+    if (found?.id !== value) throw badAnswer({ subject, words }, 'the response is about another resource.');
     return found;
   } catch (error) {
     if (!(error instanceof YcError) || error.failure.detail !== OTHER_NOT_FOUND.detail) return nullIfGone(error);

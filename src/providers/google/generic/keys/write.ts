@@ -10,7 +10,7 @@ import type { WriteOperation, WriteResult } from '../../../write-records.ts';
 import type { Writer, Writing } from '../../definition/define-resource.ts';
 import { LOOKS_MS } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import type { OperationReader } from '../../transport/operations.ts';
+import { answeredAtOnce } from '../../transport/operations.ts';
 import { sendPastCollisions } from '../../write-kit/busy-retries.ts';
 import { operationReader } from '../../write-kit/operation-reader.ts';
 import { done, failed, uncertain, unfinished } from '../../write-kit/results.ts';
@@ -28,8 +28,6 @@ interface KeyWrite {
   /** The generic kind's writer, which handles everything that is not special to keys. */
   readonly usualWrite: Writer;
 }
-
-const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 export async function writeKey(resource: Resource, issued: IssuedSecret, write: KeyWrite): Promise<WriteResult> {
   const { operation, writing, usualWrite } = write;

@@ -1,6 +1,6 @@
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
-import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, objectOf, orNull } from '../../../../core/values/value.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
 import type { MergeInput } from './field-node.ts';
@@ -185,11 +185,7 @@ function isSameDocument({ sent, answered }: Pair): boolean {
 
 /** Parses a string that holds a JSON object or list. */
 export function documentOf(text: string): Json {
-  try {
-    return /^\s*[[{]/.test(text) ? JSON.parse(text) : null;
-  } catch {
-    return null;
-  }
+  return /^\s*[[{]/.test(text) ? orNull(() => JSON.parse(text)) : null;
 }
 
 /** Google may add its defaults to a document, and leave out zeros. */

@@ -6,7 +6,7 @@ import { interruptedWait } from '../../../kit/interrupted-wait.ts';
 import type { WriteOperation } from '../../../write-records.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest, Renew } from '../../transport/client.ts';
-import type { OperationReader, Sent } from '../../transport/operations.ts';
+import { answeredAtOnce, type Sent } from '../../transport/operations.ts';
 import { isCollision } from '../../transport/retry.ts';
 import { BusyWait, MAX_COLLISIONS } from '../../write-kit/busy-retries.ts';
 import { isOperationPath, operationReader } from '../../write-kit/operation-reader.ts';
@@ -23,7 +23,6 @@ interface Rereads {
 }
 
 const takesId = ({ method }: ApiWrite) => method.options?.['requestId'] !== undefined;
-const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 /** Sends the requests of one step and waits for their operations. */
 export class Sender {

@@ -13,7 +13,7 @@ import type { Writing } from '../../definition/define-resource.ts';
 import { mayBeOfLostCreate } from '../../read-kit/creation-time.ts';
 import { LOOKS_MS } from '../../read-kit/observations.ts';
 import { lastId } from '../../tables/names.ts';
-import type { Unfinished } from '../../transport/operations.ts';
+import { isNotFound, type Unfinished } from '../../transport/operations.ts';
 import { scrubRefusal } from '../../transport/scrub-error-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../write-kit/results.ts';
 import { backOff, lastRefusal, longestWaitSecs, SHORT_LOOKS_MS } from '../../write-kit/send.ts';
@@ -303,7 +303,7 @@ class Writer {
     const followUp = followUpWrite(this.#resource);
     const sent = followUp && (await this.#sender.send(followUp, { name: this.#reader.name, body: {} }));
     // A resumed run may have made the call already.
-    if (sent !== null && sent.kind !== 'ok' && !(sent.kind === 'refused' && sent.failure.status === 404)) {
+    if (sent !== null && sent.kind !== 'ok' && !isNotFound(sent)) {
       // This read lets the failed step record the new resource as the stack's own.
       await this.#reader.read();
       return this.#ended(sent);

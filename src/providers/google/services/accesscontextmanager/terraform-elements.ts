@@ -1,5 +1,7 @@
 // Terraform's six types for one project, network or rule of a perimeter.
+
 import { fingerprint } from '../../../../core/changes/baseline.ts';
+import { camelCase } from '../../../../core/text/characters.ts';
 import { mapLeaves, valueAt } from '../../../../core/value-paths.ts';
 import {
   canonicalJson,
@@ -46,8 +48,6 @@ const ELEMENTS = CONFIGS.flatMap((config) =>
     type: `access_context_manager_service_perimeter_${config === 'spec' ? 'dry_run_' : ''}${ending}`,
   })),
 );
-
-const camelCase = (key: string) => key.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 
 /** Within one side of a rule, each attribute is the API's field of that name, and each block is a list. */
 function fieldsOf(value: Attribute): Json {

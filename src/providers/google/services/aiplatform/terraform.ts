@@ -1,3 +1,4 @@
+import { camelCase } from '../../../../core/text/characters.ts';
 import { type Attribute, isBlock, isEmpty } from '../../definition/terraform-attributes.ts';
 import type { TerraformRules } from '../../definition/terraform-rules.ts';
 
@@ -12,7 +13,6 @@ export const terraform: TerraformRules = {
 function asMessage(value: Attribute): Attribute {
   const block: Attribute | undefined = Array.isArray(value) ? (value[0] ?? {}) : undefined;
   if (isEmpty(value) || !isBlock(block)) return isEmpty(value) ? null : value;
-  const camelCase = (key: string) => key.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
   const members = Object.entries(block).filter(([, member]) => !isEmpty(member));
   return Object.fromEntries(members.map(([key, member]) => [camelCase(key), asMessage(member)]));
 }

@@ -6,7 +6,7 @@ import type { Writing } from '../../definition/define-resource.ts';
 import type { BuiltKind } from '../../generic/model/kind-rules.ts';
 import { REVISION } from '../../generic/model/resource.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import type { OperationReader } from '../../transport/operations.ts';
+import { answeredAtOnce, isNotFound } from '../../transport/operations.ts';
 import { sendWhenFree } from '../../write-kit/busy-retries.ts';
 import { operationReader } from '../../write-kit/operation-reader.ts';
 import { done, failed, partlyDone, stale, unfinished } from '../../write-kit/results.ts';
@@ -22,8 +22,6 @@ import {
 } from './destruction.ts';
 import { rotationOf } from './rotation.ts';
 import { lastNumber, listVersions, namedVersion, notNext, numberOf } from './versions.ts';
-
-const atOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 export async function writeKey(built: BuiltKind, operation: WriteOperation, writing: Writing): Promise<WriteResult> {
   if (operation.change === 'update') return updateKey(built, operation, writing);
@@ -67,7 +65,7 @@ async function updateKey(built: BuiltKind, operation: WriteOperation, writing: W
   // Google would create a second version, so the create is never retried. The next plan finds the version by
   // `last_version`.
   const send = (request: ApiRequest, repeatability: 'once' | 'idempotent') =>
-    sendWhenFree(writing, operation, request, { repeatability, read: atOnce });
+    sendWhenFree(writing, operation, request, { repeatability, read: answeredAtOnce });
   const created = rotation.create && (await send(rotation.create, 'once'));
   if (created !== null && created.kind !== 'ok') return unfinished(operation, created);
   const version = created === null ? rotation.newest : numberOf(created.body ?? {});
@@ -102,7 +100,7 @@ async function deleteVersions(operation: WriteOperation, writing: Writing): Prom
       ? { ...partlyDone(result, succeeded, null), warnings: scheduledDestruction(answers) }
       : result;
   for (const request of observation === null ? [] : destructionOf(observation, listed.value)) {
-    const sent = await sendWhenFree(writing, operation, request, { read: atOnce });
+    const sent = await sendWhenFree(writing, operation, request, { read: answeredAtOnce });
     if (sent.kind !== 'ok') return stop(unfinished(operation, sent));
     succeeded.push(request);
     answers.push(sent.body ?? {});
@@ -111,7 +109,7 @@ async function deleteVersions(operation: WriteOperation, writing: Writing): Prom
   const read = operationReader({ collection: { api: { prefix: 'v1/' }, base: '' }, name: id, collectionName: id });
   for (const version of listed.value) {
     const sent = await sendWhenFree(writing, operation, deleteOf(version), { read });
-    if (sent.kind === 'ok' || (sent.kind === 'refused' && sent.failure.status === 404)) continue;
+    if (sent.kind === 'ok' || isNotFound(sent)) continue;
     const awaitsDestruction = scheduled.some(({ name }) => name === version['name']);
     const isHeld = awaitsDestruction && sent.kind === 'refused' && sent.failure.status === 400;
     return stop(isHeld ? failed(operation, heldUntilDestroyed(scheduled)) : unfinished(operation, sent));

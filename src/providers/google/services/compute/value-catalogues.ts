@@ -2,7 +2,7 @@ import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type AskedValue, at, placeOf, type ValueCatalogue } from '../../definition/value-catalogues.ts';
 import { withProject } from '../../generic/input/shorten-references.ts';
 import { nameSegments } from '../../names.ts';
-import { lastId, projectOf, relativeName } from '../../tables/names.ts';
+import { isZone, lastId, projectOf, relativeName } from '../../tables/names.ts';
 
 const imageOf = ({ value, own }: AskedValue) => withProject(relativeName(value), own);
 const sizeKeyOf = (holder: ValueObject) => ['diskSizeGb', 'sizeGb'].find((key) => Number(holder[key]) > 0);
@@ -52,8 +52,6 @@ const COMMON_MACHINE_TYPES = [
     ['standard', 'highmem', 'highcpu'].flatMap((shape) => [2, 4, 8, 16].map((cpus) => `${series}-${shape}-${cpus}`)),
   ),
 ];
-
-const isZone = (place: string) => /\d-[a-z]$/.test(place);
 
 /** A regional cluster's nodes are in zones that Google picks, so only a resource in one zone is asked for. */
 const MACHINE_TYPES: ValueCatalogue = {

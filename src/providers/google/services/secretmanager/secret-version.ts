@@ -1,8 +1,8 @@
-import { randomInt } from 'node:crypto';
 import { NEW_REVISION } from '../../../../core/advised-edits.ts';
 import type { InputEdit, Unsent } from '../../../../core/changes/edits-since-apply.ts';
 import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { DEFAULT_PASSWORD_LENGTH, generatedPassword } from '../../../../core/secrets/generated-password.ts';
 import { keysUsedBy, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import { LANDING_MINUTES } from '../../../../core/steps/creation-mark.ts';
@@ -50,8 +50,6 @@ const TYPE = 'secretmanager.secrets.versions';
 const URN = 'google:secretmanager:secrets.versions:';
 const API = 'secretmanager.googleapis.com';
 const SECRET = /^projects\/[a-z\d][\w.:-]*\/(locations\/[a-z\d-]+\/)?secrets\/[\w-]+$/;
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const DEFAULT_LENGTH = 32;
 /** Google's limit for a payload. */
 const MAX_LENGTH = 65_536;
 const TRIES_FOR_A_KEY = 3;
@@ -63,7 +61,7 @@ const INPUT = [
   { ...projectField, required: false },
   asStatic(
     objectField('generate', [numberField('length', { min: 1, max: MAX_LENGTH, isStatic: true })], (given) =>
-      accepted({ length: DEFAULT_LENGTH, ...given }),
+      accepted({ length: DEFAULT_PASSWORD_LENGTH, ...given }),
     ),
   ),
   textField('data'),
@@ -78,7 +76,7 @@ export const kind: ResourceDefinition = {
   notes:
     'Adds a version, from `generate` or `data`, if the secret has none or if `revision` changes. `steps.<step>.value` is the payload. A delete disables the version.',
   words: { subject: 'of {parent}', verbs: ['add', 'disable'] },
-  example: { secret: 'projects/acme-ci/secrets/deploy-key', generate: { length: DEFAULT_LENGTH } },
+  example: { secret: 'projects/acme-ci/secrets/deploy-key', generate: { length: DEFAULT_PASSWORD_LENGTH } },
   fields: FIELDS,
   result: resultShape(['name', 'version', 'state', 'createTime', 'etag'], ['replicationStatus']),
   actions: [
@@ -332,8 +330,7 @@ function waysOn(target: Target): Advice {
 
 function payloadOf(desired: ValueObject): string {
   if ('data' in desired) return scalarText(display(desired['data']));
-  const length = Number(mapAt(desired, 'generate')['length'] ?? DEFAULT_LENGTH);
-  return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
+  return generatedPassword(Number(mapAt(desired, 'generate')['length'] ?? DEFAULT_PASSWORD_LENGTH));
 }
 
 /** A new key's secret has no other copy. So its version is sent again, a few times, while the write stays uncertain. */
