@@ -120,7 +120,7 @@ it("gives an Autopilot cluster its project's workload pool, before and after the
   expect(await cloud.json('drift playbook.yaml')).toMatchObject({ violations: [{ address: 'plain' }] });
 });
 
-it('tells by its addresses whether a database without ipv4Enabled is public, in an update and in drift', async () => {
+it('tells that a database whose step lacks ipv4Enabled is public, in an update and in drift', async () => {
   const steps = (team: string) => [
     database('open', { userLabels: { team } }),
     database('closed', { userLabels: { team }, ipConfiguration: { ipv4Enabled: false } }),
@@ -134,8 +134,11 @@ it('tells by its addresses whether a database without ipv4Enabled is public, in 
   expect(await cloud.json('drift playbook.yaml')).toMatchObject({ violations: [{ address: 'open' }] });
 });
 
-it("reports an ipv4Enabled that somebody sets, although the database's address then agrees with it", async () => {
+it('reports an ipv4Enabled that somebody turns on, although it is the default of a create', async () => {
   const cloud = await shopWith([database('db', {})]);
+  const closed = { tier: 'db-f1-micro', ipConfiguration: { ipv4Enabled: false } };
+  const found = { name: 'acme-db', databaseVersion: 'MYSQL_8_0', settings: closed };
+  await cloud.outOfBand('POST', `/v1/projects/${PROJECT}/instances`, found, 'sqladmin');
   await cloud.applied();
   expect(JSON.stringify(await cloud.json('drift playbook.yaml'))).not.toContain('ipv4Enabled');
   const settings = { ipConfiguration: { ipv4Enabled: true } };

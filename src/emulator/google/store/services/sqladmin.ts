@@ -49,6 +49,12 @@ function ipAddresses(instance: JsonObject, request: StoreRequest): readonly Json
   ];
 }
 
+/** Google returns `ipv4Enabled` also if no request has set it. */
+function ipConfigurationOf(instance: JsonObject): JsonObject {
+  const given = objectAt(objectAt(instance, 'settings') ?? {}, 'ipConfiguration');
+  return { ...given, ipv4Enabled: given?.['ipv4Enabled'] ?? true };
+}
+
 /** Private Service Connect reaches the instance through an attachment in a project of Google's. */
 function serviceAttachment(instance: JsonObject, request: StoreRequest): string | undefined {
   if (valueAt(instance, 'settings.ipConfiguration.pscConfig.pscEnabled') !== true) return undefined;
@@ -231,6 +237,7 @@ const INSTANCES: Habits = {
     settings: {
       ...objectAt(instance, 'settings'),
       databaseFlags: flagsOf(instance, request),
+      ipConfiguration: ipConfigurationOf(instance),
       edition: valueAt(instance, 'settings.edition') ?? editionOf(instance),
       dataDiskSizeGb: valueAt(instance, 'settings.dataDiskSizeGb')?.toString(),
       settingsVersion: String(Number(valueAt(stored(request), 'settings.settingsVersion') ?? 0) + 1),

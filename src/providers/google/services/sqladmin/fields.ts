@@ -1,5 +1,5 @@
 import { valueAt } from '../../../../core/value-paths.ts';
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, textAt } from '../../../../core/values/value.ts';
 import { type FieldTable, given, type Mover, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { MAINTENANCE } from '../../generic/model/common-rules.ts';
 
@@ -15,15 +15,6 @@ export function editionOf(instance: JsonObject): Json | undefined {
 /** Enterprise Plus turns more features on by default, and keeps more backups. */
 const inEnterprise = (value: Json) =>
   given(({ resource }) => (editionOf(resource) === 'ENTERPRISE' ? value : undefined));
-
-/**
- * Google returns `ipv4Enabled` either way, but the emulator leaves out its default. The addresses then tell. Those of
- * an instance that has the field say nothing of an earlier response without it, so they must not excuse drift.
- */
-const hasUnstatedAddress = given(
-  ({ holder, resource }) =>
-    holder['ipv4Enabled'] == null && listOf(resource['ipAddresses']).some((one) => objectOf(one)['type'] === 'PRIMARY'),
-);
 
 const typeOfNew = given(({ resource }) => {
   if (resource['masterInstanceName']) return 'READ_REPLICA_INSTANCE';
@@ -105,7 +96,7 @@ export const INSTANCE_FIELDS: FieldTable = {
   '**.retentionUnit': { absent: 'COUNT', alwaysWritten: true },
   '**.retainedBackups **.transactionLogRetentionDays': { absent: 7, ...pinned(inEnterprise(7)) },
   '**.dataCacheEnabled **.binaryLogEnabled **.pointInTimeRecoveryEnabled': { created: inEnterprise(false) },
-  'settings.ipConfiguration.ipv4Enabled': { absent: hasUnstatedAddress, ...pinned(true) },
+  'settings.ipConfiguration.ipv4Enabled': { absent: ZERO, ...pinned(true) },
   'settings.backupConfiguration.startTime': { created: VARIES },
   'settings.passwordValidationPolicy.minLength settings.passwordValidationPolicy.complexity': pinned(ZERO),
 };

@@ -39,6 +39,16 @@ test('a private address needs the connection only with strictWorkloads', async (
   expect(await (await open(STRICT)).sql('POST instances', instance)).toEqual(refused('private services'));
 });
 
+test.each([
+  [{}, true],
+  [{ ipConfiguration: { sslMode: 'ENCRYPTED_ONLY' } }, true],
+  [{ ipConfiguration: { ipv4Enabled: false } }, false],
+])('a Cloud SQL instance with the settings %j returns ipv4Enabled %s', async (settings, ipv4Enabled) => {
+  const { sql } = await open();
+  await sql('POST instances', { name: 'a', settings });
+  expect(await sql('GET instances/a')).toMatchObject({ settings: { ipConfiguration: { ipv4Enabled } } });
+});
+
 test('Cloud SQL and Redis get different private addresses', async () => {
   const { sql, redis } = await open();
   const settings = { ipConfiguration: { ipv4Enabled: false, privateNetwork: `${P}/global/networks/main` } };
