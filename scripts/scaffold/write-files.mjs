@@ -24,4 +24,5 @@ export function writeFiles(created, edited) {
     { cwd: root },
   );
   spawnSync(process.execPath, ['scripts/docs/reference.mjs'], { cwd: root, stdio: 'inherit' });
+  console.log('edited docs/reference/actions.md');
 }

@@ -68,7 +68,7 @@ export const ZONE: Field = {
 };
 
 /**
- * Marks a field that was added to a basic kind after its release. A step that does not set it is planned as if the
+ * Marks a field that was added to a kind after its release. A step that does not set it is planned as if the
  * field did not exist.
  */
 export function added(field: Field): Field {
