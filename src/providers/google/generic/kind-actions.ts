@@ -10,7 +10,7 @@ import { type JsonObject, objectOf, once } from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition } from '../definition/define-resource.ts';
 import { withPathsAsReferences } from '../definition/folder-paths.ts';
-import type { Answer, Reads } from '../read-kit/cached-reads.ts';
+import { type Answer, failedRead, type Reads } from '../read-kit/cached-reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { completeInput } from './input/complete.ts';
 import { parseStep, writtenAs } from './input/parse.ts';
@@ -182,11 +182,9 @@ function shownResult(live: JsonObject, { schema }: Resource): JsonObject {
 
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
   if (resource.name === '' && resource.isFoundByFact)
-    return {
-      kind: 'failed',
-      status: null,
-      why: diagnostic('UNSUPPORTED', 'Google has no list of this kind.', { hint: 'Give the step a "name".' }),
-    };
+    return failedRead(
+      diagnostic('UNSUPPORTED', 'Google has no list of this kind.', { hint: 'Give the step a "name".' }),
+    );
   const lookup = await lookUp(resource, reads);
   if (lookup.kind === 'failed') return lookup;
   if (lookup.kind !== 'missing') return { kind: 'ok', value: shownResult(lookup.live.body, resource) };

@@ -5,7 +5,7 @@ import type { Asset } from '../definition/audit-names.ts';
 import type { ManagerLabels } from '../definition/creator-marks.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { listResources, lookUp } from '../generic/read/observe.ts';
-import { type Answer, isApiOff, type Reads, valueOr } from '../read-kit/cached-reads.ts';
+import { type Answer, failedRead, isApiOff, type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { isClusterVolume, MANAGER_LABELS, OUTLIVES_MANAGER } from '../services/creator-marks.ts';
 import { lastId } from '../tables/names.ts';
 import { inAllLocations } from './all-locations.ts';
@@ -63,7 +63,7 @@ async function isManagerGone(manager: ManagerLabels, asset: Asset, reads: Reads)
         'UNAVAILABLE',
         `Google could not reach the ${collection} in ${shortList(answer.unreachable)}.`,
       );
-      return { kind: 'failed', status: null, why };
+      return failedRead(why);
     }
   }
   return { kind: 'ok', value: true };

@@ -7,16 +7,13 @@ import { groupBy } from '../../../core/graph.ts';
 import type { AccessFinding, AccessQuery, AccessWrite } from '../../../core/steps/access-review.ts';
 import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { kindOf } from '../actions.ts';
-import type { AccessEffect } from '../iam/access-effect.ts';
 import { LockoutCheck, possibleLockout } from '../iam/lockout.ts';
 import { asListed, type Grant, grantKey, listedGrantsOf } from '../iam/policy.ts';
 import { exceededLimit, SMALLER_POLICY } from '../iam/policy-size.ts';
 import { isContainer, readPolicy, wasPolicyRead } from '../iam/requests.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
-import { withLeavingMembers } from './emptied-groups.ts';
-
-type Effect = AccessWrite & AccessEffect;
+import { type Effect, withLeavingMembers } from './emptied-groups.ts';
 
 /** The writes that bear on one policy. */
 interface Edits {

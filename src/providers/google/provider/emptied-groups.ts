@@ -7,7 +7,7 @@ import type { Reads } from '../read-kit/cached-reads.ts';
 import { endOfGroup } from '../services/cloudidentity/group.ts';
 import { liveMembers } from '../watching/live-members.ts';
 
-type Effect = AccessWrite & AccessEffect;
+export type Effect = AccessWrite & AccessEffect;
 
 /** Gives each removal of a member the effect of its group's deletion, if the plan deletes or empties that group. */
 export async function withLeavingMembers(effects: readonly Effect[], reads: Reads): Promise<readonly Effect[]> {

@@ -13,7 +13,7 @@ import { pathsIn, withFolders } from '../definition/folder-paths.ts';
 import { displayPath } from '../definition/inputs.ts';
 import { ancestryOf, checkGuardLive } from '../guard.ts';
 import { noTree } from '../link/folder-references.ts';
-import { type Answer, type Reads, valueOr } from '../read-kit/cached-reads.ts';
+import { type Answer, failedRead, type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { lookUpFolder } from '../read-kit/folder-path.ts';
 
 export function openGoogleSession(reads: Reads): ReadSession {
@@ -73,5 +73,5 @@ async function lookUp({ options }: Declaration, path: string, reads: Reads): Pro
   const tree = textAt(options, 'organization');
   if (tree !== '') return await lookUpFolder(tree, displayPath(path) ?? [], reads);
   const { code, detail, hint = null } = noTree([], path);
-  return { kind: 'failed', status: null, why: diagnostic(code, detail, { hint }) };
+  return failedRead(diagnostic(code, detail, { hint }));
 }

@@ -15,6 +15,8 @@ export type FailedRead = {
   /** A proxy, or a server that lacks the API, refused the read. That says nothing about the resource. */
   readonly isErrorPage?: true;
 };
+
+export const failedRead = (why: Diagnostic): FailedRead => ({ kind: 'failed', status: null, why });
 export type Answer<T> = { readonly kind: 'ok'; readonly value: T } | FailedRead;
 /** `unreachable` has the locations that a list of several left out, because Google could not reach them. */
 export type ListAnswer = Answer<readonly JsonObject[]> & { readonly unreachable?: readonly string[] };
@@ -236,7 +238,7 @@ export class Reads {
     if (result.kind === 'ok') return { kind: 'ok', value: result.body };
     if (result.kind === 'lost' && result.isErrorPage)
       return { kind: 'failed', status: null, why: result.diagnostic, isErrorPage: true };
-    if (result.kind !== 'refused') return { kind: 'failed', status: null, why: result.diagnostic };
+    if (result.kind !== 'refused') return failedRead(result.diagnostic);
     const { failure: refusal } = result;
     const status = refusal.concerns === 'resource' ? refusal.status : null;
     return { kind: 'failed', status, refusal, why: refusal.diagnostic };
@@ -273,7 +275,7 @@ function hasType(value: Json | undefined, type: Shape[string] | undefined): bool
 }
 
 function badAnswer(code: Code, detail: string): FailedRead {
-  return { kind: 'failed', status: null, why: diagnostic(code, detail, { retryable: false }) };
+  return failedRead(diagnostic(code, detail, { retryable: false }));
 }
 
 /** Whether the API is off in the resource's own project, which therefore has none of its resources. */

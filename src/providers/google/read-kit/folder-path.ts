@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
-import { type Answer, FOLDER, type Reads, valueOr } from './cached-reads.ts';
+import { type Answer, FOLDER, failedRead, type Reads, valueOr } from './cached-reads.ts';
 import { isActive } from './observations.ts';
 
 /** Folders nest ten deep, twenty with deleted ones. */
@@ -23,8 +23,8 @@ export async function lookUpFolder(tree: string, names: readonly string[], reads
     const children = activeNamed(listed.value, name);
     const isSearched = depth === 0 && children.length === 0;
     const matches = isSearched ? await search(tree, names, reads) : children;
-    if (matches[0] === undefined) return { kind: 'failed', status: null, why: missing(names, parent, listed.value) };
-    if (matches.length > 1) return { kind: 'failed', status: null, why: ambiguous(names, matches) };
+    if (matches[0] === undefined) return failedRead(missing(names, parent, listed.value));
+    if (matches.length > 1) return failedRead(ambiguous(names, matches));
     parent = textAt(matches[0], 'name');
     if (isSearched) break;
   }

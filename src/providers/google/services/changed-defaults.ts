@@ -3,7 +3,8 @@
 
 import type { OrphanDanger } from '../../../core/documents/authors-and-unmanaged.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
-import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { objectsAt } from '../../../core/value-paths.ts';
+import { type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
 import { ALL_PORTS, containsPorts, containsRange, type Ports } from '../../kit/access-narrowing.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import { named } from '../definition/creator-marks.ts';
@@ -27,9 +28,9 @@ const LEAVES_TO_REQUIRED =
 
 function dangersOfSink({ attributes: sink, home }: Asset, isOwned: IsOwned): readonly OrphanDanger[] {
   // The resources of the kind `logging.exclusions` are this sink's exclusions.
-  const exclusions = listOf(sink['exclusions'])
-    .map(objectOf)
-    .filter(({ name, disabled }) => disabled !== true && !isOwned(`${home}/exclusions/${name}`));
+  const exclusions = objectsAt(sink, 'exclusions').filter(
+    ({ name, disabled }) => disabled !== true && !isOwned(`${home}/exclusions/${name}`),
+  );
   const filter = textAt(sink, 'filter');
   const hasOtherFilter = filter.replace(LEAVES_TO_REQUIRED, '').trim() !== '';
   return [

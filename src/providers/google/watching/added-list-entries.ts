@@ -1,4 +1,5 @@
 import type { UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
+import { objectsAt } from '../../../core/value-paths.ts';
 import { RULE_BOOK } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import type { Found } from '../inventory/generic-finder.ts';
@@ -56,17 +57,15 @@ async function entriesOf(owned: Identified, guarding: GuardingList, reads: Reads
   const { name: holderName, body: above } = read.live;
   const declared = listOf(desired[list]).map((element) => String(memberOf(element, key)));
   const home = subjectOfFact(owned)?.home ?? '';
-  return listOf(above[list])
-    .map(objectOf)
-    .flatMap((body): AddedEntry | [] => {
-      const name = `${holderName}/${list}/${body[key]}`;
-      const entry = resourceOf(kind, { name });
-      if (entry === null || builtInOrigin(plainAsset(entry.collection.service, name, home, body)) !== null) return [];
-      if (declared.includes(String(body[key])) || isEntryOfStep(name, entries)) return [];
-      // An entry's changes are logged under the name of the resource that holds the list.
-      const asset = plainAsset(entry.collection.service, holderName, home, body);
-      return { urn: entry.urn, name, kind, asset, live: { name, body, list: entry, above, home } };
-    });
+  return objectsAt(above, list).flatMap((body): AddedEntry | [] => {
+    const name = `${holderName}/${list}/${body[key]}`;
+    const entry = resourceOf(kind, { name });
+    if (entry === null || builtInOrigin(plainAsset(entry.collection.service, name, home, body)) !== null) return [];
+    if (declared.includes(String(body[key])) || isEntryOfStep(name, entries)) return [];
+    // An entry's changes are logged under the name of the resource that holds the list.
+    const asset = plainAsset(entry.collection.service, holderName, home, body);
+    return { urn: entry.urn, name, kind, asset, live: { name, body, list: entry, above, home } };
+  });
 }
 
 function resourceOf(kind: string, desired: JsonObject): Resource | null {

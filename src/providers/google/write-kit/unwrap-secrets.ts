@@ -7,7 +7,7 @@ import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../write-records.ts';
 import type { Writing } from '../definition/define-resource.ts';
-import type { Answer, Reads } from '../read-kit/cached-reads.ts';
+import { type Answer, failedRead, type Reads } from '../read-kit/cached-reads.ts';
 import { CONVENTIONS, hostOf } from '../tables/conventions.ts';
 import { encodeName } from '../tables/names.ts';
 import { scrub, scrubRefusal } from '../transport/scrub-error-text.ts';
@@ -66,7 +66,7 @@ export async function openSecrets(operation: WriteOperation, writing: Writing): 
   try {
     for (const [path, secret] of secrets) values.set(path, resolved.reveal(secret, payloads) ?? '');
   } catch (error) {
-    return { kind: 'failed', status: null, why: causeOf(error) };
+    return failedRead(causeOf(error));
   }
   const [empty] = [...values].find(([, value]) => value === '') ?? [];
   if (empty !== undefined)
@@ -105,5 +105,5 @@ async function readPayload(version: string, reads: Reads): Promise<Answer<string
 }
 
 function unusable(detail: string, hint: string): Answer<never> {
-  return { kind: 'failed', status: null, why: diagnostic('INVALID_VALUE', detail, { hint }) };
+  return failedRead(diagnostic('INVALID_VALUE', detail, { hint }));
 }

@@ -72,11 +72,11 @@ export const ANSWER_FILE = ['--output', PLACEHOLDERS.answerFile] as const;
 export const REVISION: Field = { input: textField('revision', { isStatic: true }), change: 'unreadable' };
 
 /** A list whose order means nothing. */
-export function setField(item: InputField, bounds: Parameters<typeof listField>[1]): InputField {
+export function setField(item: InputField, bounds: Parameters<typeof listField>[1], noun = 'entry'): InputField {
   return listField(item, bounds, (items, path) => {
     const keys = items.map((one) => canonicalJson(one));
     const twice = keys.findIndex((key, index) => keys.indexOf(key) < index);
-    return twice < 0 ? accepted(sorted(items)) : rejected([...path, String(twice)], 'This entry stands twice.');
+    return twice < 0 ? accepted(sorted(items)) : rejected([...path, String(twice)], `This ${noun} stands twice.`);
   });
 }
 

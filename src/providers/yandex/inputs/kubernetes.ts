@@ -19,7 +19,14 @@ import { properties } from '../yc/flag-values.ts';
 import { bool, int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { objectsAt } from './fields.ts';
 import { quoted } from './formats.ts';
-import { DESTINATIONS, destinationRow, liveDestination, withOneDestination, withOwnFolder } from './log-options.ts';
+import {
+  DESTINATIONS,
+  destinationRow,
+  liveDestination,
+  whileOff,
+  withOneDestination,
+  withOwnFolder,
+} from './log-options.ts';
 import { clockField, clockRow, clockText } from './times.ts';
 
 const DAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
@@ -163,13 +170,7 @@ function readLogging({ enabled = true, ...given }: ValueObject, path: InputPath)
   const others = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== false));
   if (enabled === true) return withOneDestination({ enabled, ...others }, path);
   const [other] = Object.keys(others);
-  if (other === undefined) return accepted(NO_LOGGING);
-  return rejected(
-    [...path, other],
-    `"${other}" has no effect while "enabled" is false.`,
-    'INPUT_CONFLICT',
-    'Remove one.',
-  );
+  return other === undefined ? accepted(NO_LOGGING) : whileOff(path, other, '"enabled" is false');
 }
 
 /** Every property is sent, because it is not known whether an update keeps the others. */

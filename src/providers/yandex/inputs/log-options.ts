@@ -55,13 +55,12 @@ function readOptions(options: ValueObject, path: InputPath): Reading {
   const others = omit(options, ['disabled']);
   if (options['disabled'] !== true) return withOneDestination(others, path);
   const [other] = Object.keys(others);
-  if (other === undefined) return accepted(options);
-  return rejected(
-    [...path, other],
-    `"${other}" has no effect while "disabled" is true.`,
-    'INPUT_CONFLICT',
-    'Remove one.',
-  );
+  return other === undefined ? accepted(options) : whileOff(path, other, '"disabled" is true');
+}
+
+/** Refuses a setting of logs that are turned off. */
+export function whileOff(path: InputPath, key: string, why: string): Reading {
+  return rejected([...path, key], `"${key}" has no effect while ${why}.`, 'INPUT_CONFLICT', 'Remove one.');
 }
 
 /** It is compared whole: a member that is left out has its default. */

@@ -9,12 +9,10 @@ import {
   listAt,
   omit,
   textAt,
-  type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { opensToInternet } from '../../kit/dangers.ts';
 import {
-  accepted,
   choiceField,
   type InputPath,
   listField,
@@ -28,7 +26,7 @@ import {
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { DESCRIPTION, defineKind, reference } from '../define-kind.ts';
 import type { Update } from '../inputs/change-modes.ts';
-import { sorted } from '../inputs/fields.ts';
+import { setField, sorted } from '../inputs/fields.ts';
 import { cidrRule, descriptionRule, idRule } from '../inputs/formats.ts';
 import { vpcName } from '../inputs/names.ts';
 import type { Words } from '../kind-types.ts';
@@ -111,7 +109,7 @@ export const securityGroup = defineKind({
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),
     {
-      input: listField(objectField('rules', RULE_FIELDS, readRule), { required: true, min: 1, max: 50 }, asSet),
+      input: setField(objectField('rules', RULE_FIELDS, readRule), { required: true, min: 1, max: 50 }, 'rule'),
       change: 'in place',
       isUnkeyed: true,
       takesAnyText: true,
@@ -180,12 +178,6 @@ function portProblems(rule: ValueObject, path: InputPath): Reading['problems'] {
     return [problem(path, `A rule for ${protocol} needs from_port and to_port, or port.`, 'MISSING_KEY')];
   const isReversed = typeof from === 'number' && typeof to === 'number' && from > to;
   return isReversed ? [problem(path, `from_port ${from} is greater than to_port ${to}.`)] : [];
-}
-
-function asSet(rules: readonly Value[], path: InputPath): Reading {
-  const keys = rules.map((rule) => canonicalJson(rule));
-  const twice = keys.findIndex((key, index) => keys.indexOf(key) < index);
-  return twice < 0 ? accepted(sorted(rules)) : rejected([...path, String(twice)], 'This rule stands twice.');
 }
 
 function rulesOf({ rules }: JsonObject): readonly JsonObject[] {

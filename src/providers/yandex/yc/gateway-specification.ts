@@ -1,6 +1,6 @@
 // An API gateway's specification comes as a string. It is parsed at once, so that a recording can hide its secrets.
 import { parse } from 'yaml';
-import { isJsonObject, type Json } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, orNull } from '../../../core/values/value.ts';
 import type { Words } from '../kind-types.ts';
 
 export function isSpecRead(words: Words): boolean {
@@ -14,12 +14,8 @@ export function isSpecRead(words: Words): boolean {
 export function specificationIn(answer: unknown): Json {
   const text = isJsonObject(answer) ? (answer['openapi_spec'] ?? answer['openapiSpec']) : answer;
   if (typeof text !== 'string') return isJsonObject(answer) ? answer : null;
-  try {
-    const spec: unknown = JSON.parse(JSON.stringify(parse(text, { merge: true, logLevel: 'error' })));
-    if (!isJsonObject(spec)) return null;
-    if ('openapi_spec' in spec) return specificationIn(spec);
-    return 'openapi' in spec || 'paths' in spec ? spec : null;
-  } catch {
-    return null;
-  }
+  const spec: unknown = orNull(() => JSON.parse(JSON.stringify(parse(text, { merge: true, logLevel: 'error' }))));
+  if (!isJsonObject(spec)) return null;
+  if ('openapi_spec' in spec) return specificationIn(spec);
+  return 'openapi' in spec || 'paths' in spec ? spec : null;
 }

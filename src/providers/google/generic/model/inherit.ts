@@ -1,12 +1,9 @@
 // A kind that embeds another kind's type inherits its rules of comparison, choice and danger. No API table is read.
-import { isAtOrBelow, isBelow, valueAt, withValue } from '../../../../core/value-paths.ts';
-import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { isAtOrBelow, isBelow, objectsAt, valueAt, withValue } from '../../../../core/value-paths.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { inEachElement } from '../../../kit/dangers.ts';
 import type { FieldFacts, FieldTable } from '../../definition/field-facts.ts';
-import type { KindRules, Refinement } from './kind-rules.ts';
-
-type Paths = readonly string[];
-type ByPath<T> = Readonly<Record<string, T>>;
+import type { ByPath, KindRules, Paths, Refinement } from './kind-rules.ts';
 
 interface Source {
   readonly from: KindRules;
@@ -93,9 +90,7 @@ function fieldsOf(embedding: Embedding): FieldTable {
   if (!('list' in embedding)) return {};
   const { from, list, key } = embedding;
   const elementIn = (resource: JsonObject, path: string) =>
-    listOf(resource[list])
-      .map(objectOf)
-      .find((element) => isBelow(path, `${list}[${element[key]}]`));
+    objectsAt(resource, list).find((element) => isBelow(path, `${list}[${element[key]}]`));
   const rows: Record<string, FieldFacts> = {};
   for (const [paths, facts] of Object.entries(from.fields ?? {})) {
     if (facts.absent === undefined && facts.moved === undefined) continue;

@@ -24,8 +24,8 @@ import type { RefusedDelete } from './refused-delete.ts';
 import type { ServiceRules } from './service-rules.ts';
 
 /** Dotted paths of fields, without list positions: `spec.rules.enforce`. */
-type Paths = readonly string[];
-type ByPath<T> = Readonly<Record<string, T>>;
+export type Paths = readonly string[];
+export type ByPath<T> = Readonly<Record<string, T>>;
 
 /** True if the live value is a normalised form of the declared one. False leaves the decision to the general rules. */
 export type Same = (

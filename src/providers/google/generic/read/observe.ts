@@ -16,7 +16,14 @@ import {
 import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../read-records.ts';
 import { withLiveName } from '../../definition/api-action.ts';
-import { type Answer, type ListAnswer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
+import {
+  type Answer,
+  type FailedRead,
+  failedRead,
+  type ListAnswer,
+  mapAnswer,
+  type Reads,
+} from '../../read-kit/cached-reads.ts';
 import {
   ABSENT,
   awaitsApi,
@@ -42,13 +49,11 @@ import { uncheckedMembers, withManagedMembers, withoutReplacedMembers } from './
 import { keptFromFormerUrn } from './live-warnings.ts';
 import { numberedName, projectNumber, withLookups } from './project-number-lookups.ts';
 
-type Failure = Extract<Answer<unknown>, { kind: 'failed' }>;
-
 /** `deleted` can still be read, and perhaps restored. `holder` is the resource that would hold a missing part. */
 export type Lookup =
   | { readonly kind: 'found' | 'deleted'; readonly live: Live }
   | { readonly kind: 'missing'; readonly holder?: JsonObject }
-  | Failure;
+  | FailedRead;
 
 const MISSING = { kind: 'missing' } as const;
 
@@ -109,7 +114,7 @@ async function underOtherName(resource: Resource, name: string, reads: Reads): P
 }
 
 /** Some APIs return 403 for the contents of a parent that is gone, as Cloud SQL does for an instance's users. */
-async function missingOrFailed(resource: Resource, failure: Failure, reads: Reads): Promise<Lookup> {
+async function missingOrFailed(resource: Resource, failure: FailedRead, reads: Reads): Promise<Lookup> {
   const isDenied = failure.status !== null && ['PERMISSION_DENIED', 'NOT_VISIBLE'].includes(failure.why.code);
   return failure.status === 404 || (isDenied && (await isParentGone(resource, reads))) ? MISSING : failure;
 }
@@ -157,10 +162,6 @@ async function findInList(
   return resource.collection.get !== undefined && lacksFields
     ? lookUp(resource, reads, live.name)
     : { kind: 'found', live };
-}
-
-function failedRead(why: Diagnostic): Failure {
-  return { kind: 'failed', status: null, why };
 }
 
 export async function observe(resource: Resource, target: Target, reads: Reads): Promise<Observation> {
@@ -231,7 +232,12 @@ async function observeInList(resource: Resource, target: Target, reads: Reads): 
   return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { isListed: true, ...seen } : null;
 }
 
-async function observeFailure(resource: Resource, read: Failure, target: Target, reads: Reads): Promise<Observation> {
+async function observeFailure(
+  resource: Resource,
+  read: FailedRead,
+  target: Target,
+  reads: Reads,
+): Promise<Observation> {
   if (read.status === 403 && resource.project !== '' && (await reads.isBeingDeleted(resource.project))) return ABSENT;
   if (read.why.code === 'INSTANCE_STOPPED') {
     const presumed = { ...resource.fields, name: resource.idsOf(resource.name).at(-1) ?? '' };

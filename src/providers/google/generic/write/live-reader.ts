@@ -8,7 +8,7 @@ import type { Keys } from '../../../../core/value-paths.ts';
 import type { Target } from '../../../read-records.ts';
 import type { WriteOperation } from '../../../write-records.ts';
 import type { Writing } from '../../definition/define-resource.ts';
-import type { Reads } from '../../read-kit/cached-reads.ts';
+import { failedRead, type Reads } from '../../read-kit/cached-reads.ts';
 import { freshReads, looks, retryingReads } from '../../write-kit/send.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { compareLive, mergeBehind } from '../merge/comparison.ts';
@@ -75,7 +75,7 @@ export class LiveReader {
     if (lookup.kind === 'deleted') return { kind: 'deleted', live: lookup.live };
     const isNew = this.lastSeen === null && !this.#hasWritten();
     const foreign = isNew ? await inOtherProject(this.#resource, lookup.live, this.reads()) : null;
-    if (foreign !== null) return { kind: 'failed', status: null, why: foreign };
+    if (foreign !== null) return failedRead(foreign);
     const { mergeHistory } = this.spellings;
     const whole = await withManagedMembers(this.#resource, lookup.live, mergeHistory, this.reads(waitsForAccess));
     return whole.kind === 'ok' ? this.compare(whole.value) : whole;

@@ -1,5 +1,6 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
-import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { implies } from '../../../kit/access-narrowing.ts';
 import { isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { type DangerRule, exempts } from '../../../kit/dangers.ts';
@@ -31,9 +32,7 @@ function whenBinding(
 const permissionsOf = (rule: JsonObject) => textsAt(objectOf(rule['operation']), 'permissions');
 
 const rulesWith = (effect: string, policy: JsonObject) =>
-  listOf(objectOf(policy['details'])['rules'])
-    .map(objectOf)
-    .filter((rule) => rule['effect'] === effect);
+  objectsAt(policy, 'details.rules').filter((rule) => rule['effect'] === effect);
 
 function allowedPermissions(policy: JsonObject): FieldGrant[] {
   return rulesWith('ALLOW', policy).flatMap((rule) =>

@@ -1,3 +1,4 @@
+import { objectsAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Revisions } from '../../definition/define-resource.ts';
 import type { WaitingRule } from '../../generic/model/kind-rules.ts';
@@ -45,8 +46,7 @@ const SPLITS = [
 export const starvedRevision: WaitingRule = (live, { declared, changing }) => {
   const split = SPLITS.find(({ field }) => field in live && !declared.includes(field) && !changing.includes(field));
   if (split === undefined) return undefined;
-  const pinned = listOf(live[split.field])
-    .map(objectOf)
+  const pinned = objectsAt(live, split.field)
     .filter(({ percent }) => percent)
     .map((target) => (target['type'] === split.latest ? '' : lastId(textAt(target, 'revision'))));
   const newest = changing.includes('template') ? '' : lastId(textAt(live, 'latestCreatedRevision'));

@@ -56,11 +56,11 @@ const ONLY_BOLDER = /^(force_(destroy|delete|update)|disable_dependent_services|
 /** Many APIs have the option `force` on their delete. */
 function forcing(setting: string, step?: Partial<TranslatedStep>): Carry | undefined {
   if (!FORCES.includes(setting)) return undefined;
-  const hasForce = collectionsOf(step).some((one) => one.delete?.options?.['force'] !== undefined);
+  const hasForce = collectionsOf(step?.action).some((one) => one.delete?.options?.['force'] !== undefined);
   return hasForce ? withOption('force') : undefined;
 }
 
-function collectionsOf({ action = '' }: Partial<TranslatedStep> = {}) {
+export function collectionsOf(action = '') {
   return GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
 }
 
@@ -70,7 +70,7 @@ const GUARD = 'deletionProtection';
 function comparedGuard(attributes: Attributes, step?: TranslatedStep): Carry {
   const value = attributes.values['deletion_protection'];
   if (!attributes.isForComparison || typeof value === 'object' || value === undefined) return AS_IT_IS;
-  if (!collectionsOf(step).some(({ rules }) => rules.deletion.guard === GUARD)) return AS_IT_IS;
+  if (!collectionsOf(step?.action).some(({ rules }) => rules.deletion.guard === GUARD)) return AS_IT_IS;
   if (value === true || value === 'PROTECTED') return (main) => ({ ...main, input: { ...main.input, [GUARD]: true } });
   attributes.note(GUARD, 'zero');
   return AS_IT_IS;

@@ -14,7 +14,6 @@ import {
 import type { IsSensitive } from '../../../kit/terraform/sensitive.ts';
 import { readState, type StateVersion } from '../../../kit/terraform/state.ts';
 import { originOf, resourceAt, stepKey } from '../../../kit/terraform/step-origins.ts';
-import { GENERIC_KINDS } from '../../actions.ts';
 import {
   type Attribute,
   Attributes,
@@ -37,7 +36,7 @@ import { attributesOf } from './read-attributes.ts';
 import { plannedValue, References, type Translated } from './references.ts';
 import { draftsOf, stepsOf } from './resource-to-steps.ts';
 import { Variables } from './secret-variables.ts';
-import { withSwitches } from './switches-to-keys.ts';
+import { collectionsOf, withSwitches } from './switches-to-keys.ts';
 
 const PREFIX = 'google_';
 const LATE_VALUES = new RegExp(`${LATE}.*?${LATE}`, 'g');
@@ -253,10 +252,6 @@ export function withUnenforcedKeys(step: TranslatedStep): TranslatedStep {
     ...(sharedLists.length > 0 && { shared_lists: sharedLists }),
   };
   return { ...step, tool: { ...step.tool, ...keys } };
-}
-
-function collectionsOf(action: string) {
-  return GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
 }
 
 function canBeShared(action: string, path: string): boolean {
