@@ -17,6 +17,12 @@ test.each([
   expect(locateResource(name)).toMatchObject({ scope, kinds: [kind] });
 });
 
+test('a name without a service is not taken for a rare kind, of which only the loss is known', () => {
+  const name = `${SHOP}/locations/global/agents/help`;
+  expect(locateResource(name).kinds).not.toContain('dialogflow.agents');
+  expect(locateResource(`//dialogflow.googleapis.com/${name}`).kinds).toEqual(['dialogflow.agents']);
+});
+
 test('a folder has no scope of its own, because its parent lists it', () => {
   expect(locateResource('folders/10/')).toEqual({ name: 'folders/10', scope: null, kinds: ['folder'] });
 });
