@@ -46,8 +46,11 @@ export const refinement = [
   engine,
   refine('discoveryengine.collections.dataStores', { deletion: { holdsData: true } }),
   refine('discoveryengine.dataStores', { deletion: { holdsData: true } }),
-  ...['collections.dataStores', 'collections.engines', 'dataStores']
-    .flatMap((parent) => [`${parent}.conversations`, `${parent}.sessions`])
-    .map((kind) => refine(`discoveryengine.${kind}`, { loses: 'its history' })),
+  refine('discoveryengine.collections.dataStores.conversations', { loses: 'its history' }),
+  refine('discoveryengine.collections.dataStores.sessions', { loses: 'its history' }),
+  refine('discoveryengine.collections.engines.conversations', { loses: 'its history' }),
+  refine('discoveryengine.collections.engines.sessions', { loses: 'its history' }),
+  refine('discoveryengine.dataStores.conversations', { loses: 'its history' }),
+  refine('discoveryengine.dataStores.sessions', { loses: 'its history' }),
   refine('discoveryengine.identityMappingStores', { loses: 'its mappings' }),
 ];

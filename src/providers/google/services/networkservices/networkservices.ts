@@ -3,9 +3,12 @@ import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('networkservices', { product: 'Network Services' });
 
-const GLOBAL_KINDS = ['endpointPolicies', 'grpcRoutes', 'httpRoutes', 'meshes', 'tcpRoutes', 'tlsRoutes'];
-
 export const refinement = [
   refine('networkservices.gateways', { update: { repeats: ['name', 'scope', 'type', 'routingMode'] } }),
-  ...GLOBAL_KINDS.map((kind) => refine(`networkservices.${kind}`, { shortForm: { location: 'global' } })),
+  refine('networkservices.endpointPolicies', { shortForm: { location: 'global' } }),
+  refine('networkservices.grpcRoutes', { shortForm: { location: 'global' } }),
+  refine('networkservices.httpRoutes', { shortForm: { location: 'global' } }),
+  refine('networkservices.meshes', { shortForm: { location: 'global' } }),
+  refine('networkservices.tcpRoutes', { shortForm: { location: 'global' } }),
+  refine('networkservices.tlsRoutes', { shortForm: { location: 'global' } }),
 ];
