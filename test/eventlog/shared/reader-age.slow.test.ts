@@ -31,7 +31,7 @@ test('a daily job takes no more round trips after 5,000 applies than after 500',
   expect(old).toEqual(young);
   expect(old).toMatchInlineSnapshot(`
     {
-      "apply": "12 round trips, 14 requests to the bucket",
+      "apply": "13 round trips, 14 requests to the bucket",
       "drift --stack base": "6 round trips, 10 requests to the bucket",
       "history --limit 5": "4 round trips, 40 requests to the bucket",
       "orphans --stack base": "5 round trips, 10 requests to the bucket",

@@ -1,7 +1,7 @@
 // The kinds that are known in depth, and that simulated runs don't draw. Tests over all kinds still play each.
 import { versionOf } from './google-access.ts';
 import { networkOf } from './google-compute.ts';
-import { google, LOCATION, named, nothing, PROJECT, PROJECT_ID, REGION } from './google-kind.ts';
+import { google, LOCATION, named, nothing, ORGANIZATION, PROJECT, PROJECT_ID, REGION } from './google-kind.ts';
 import type { Kind, Names } from './kind.ts';
 
 const REGIONAL = `${PROJECT}/regions/${REGION}`;
@@ -96,6 +96,20 @@ export const UNDRAWN: readonly Kind[] = [
       config: { subjectConfig: { subject: { commonName: 'acme' } }, x509Config: { caOptions: { isCa: true } } },
     }),
     { needs: ['capool'] },
+  ),
+  // Each has one rule: the field that tells it from its siblings.
+  google('binding', 'accesscontextmanager.gcpUserAccessBindings', () => ({ parent: ORGANIZATION, groupKey: '01a' })),
+  google(
+    'backups',
+    'firestore.databases.backupSchedules',
+    (names) => ({ parent: `${PROJECT}/databases/${names.of('firestore')}`, retention: '86400s', dailyRecurrence: {} }),
+    { needs: ['firestore'] },
+  ),
+  google(
+    'zonecache',
+    'storage.buckets.anywhereCaches',
+    (names) => ({ parent: `b/${names.of('bucket')}`, zone: `${REGION}-b` }),
+    { needs: ['bucket'] },
   ),
   // A revision makes another version, and needs another common name. A simulated run can draw neither.
   google(
