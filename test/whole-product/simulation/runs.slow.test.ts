@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { simulate } from './simulate.ts';
 
 test('the oracle accepts an update by id that a colleague has made first', { timeout: 180_000 }, async () => {
-  const { output } = await simulate('--lives', '1', '--seed', '898657502', '--events', [...Array(29).keys()].join());
-  expect(output).toMatch(/while PATCH \S+notificationChannels.*channel7 changed, spoke8 deleted/s);
+  const events = [...Array(29).keys()].filter((index) => index !== 8);
+  const { output } = await simulate('--lives', '1', '--seed', '898657502', '--events', events.join());
+  expect(output).toMatch(/while PATCH \S+notificationChannels.*channel6 changed, spoke7 deleted/s);
   expect(output).toContain('1 of 1 lives passed');
 });
 
