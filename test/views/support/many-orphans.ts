@@ -41,7 +41,7 @@ export async function pageOfManyOrphans(): Promise<string> {
   for (const number of numbers(31)) await topic(`topic-${number}`);
   for (const number of numbers(12)) await subscription(`reader-${number}`, number < 7 ? 'topic-1' : `topic-${number}`);
   for (const number of [1, 2]) await machine(`vm-${number}`, { disks: [{ source: `${ZONE}/disks/disk-${number}` }] });
-  await sql('legacy');
+  await sql('legacy', { ipConfiguration: { ipv4Enabled: false } });
   for (const [name, member] of [
     ['acme-public', 'allUsers'],
     ['acme-shared', 'user:ann@acme.example'],
