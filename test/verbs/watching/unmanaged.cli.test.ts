@@ -33,7 +33,7 @@ const withStrangers = rewinding(async () => {
   await byHand(cloud, 'ann', `POST sqladmin v1/${SHOP}/instances`, {
     name: 'scratch',
     region: 'us-east1',
-    settings: { tier: 'db-f1-micro' },
+    settings: { tier: 'db-f1-micro', ipConfiguration: { ipv4Enabled: false } },
   });
   await byHand(cloud, 'ann', `POST compute compute/v1/${SHOP}/global/networks`, { name: 'default' });
   await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/brief`);
