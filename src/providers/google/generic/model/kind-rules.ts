@@ -109,7 +109,7 @@ interface NamingRules {
   };
 }
 
-/** What a short step needs beyond its name's templates. `location` and `mayBeZonal` also hold for the kinds inside. */
+/** A short step's rules of place and labels. `location` and `mayBeZonal` also hold for the kinds inside. */
 export interface ShortFormRules {
   /** What the piece `location` is if the input has none. Default: the key `region`. */
   readonly location?: 'zone' | 'global';
