@@ -290,12 +290,24 @@ describe("a module's input from a secret result", () => {
   const [PLAIN, MARKED] = [`{{ ${VARIABLE} }}`, `{{ ${VARIABLE} | secret }}`];
   const [WHOLE, CHOICE] = ['{{ workload.given }}', "{{ 'on' if workload.given else 'off' }}"];
   const NONE = '{{ steps.old.resource.labels.host | default(none) }}';
+  const FLAGS = { type: 'array', items: { type: 'boolean' } };
+  const SETTINGS = {
+    type: 'object',
+    properties: { on: { type: 'boolean' }, token: { type: 'string', default: 'no' } },
+  };
+  const MARKED_MEMBER = `{{ {'on': ${VARIABLE} | secret} }}`;
+  const BESIDE_MARKED = `{{ {'on': ${VARIABLE}, 'token': steps.old.resource.description | secret} }}`;
+  const OF_MEMBER = "{{ 'on' if workload.given.on else 'off' }}";
 
   it.each([
     ['converts a secret input', { type: 'boolean', secret: true }, PLAIN, CHOICE, 'false', 'off'],
     ['converts a marked result', { type: 'boolean' }, MARKED, CHOICE, 'false', 'off'],
     ['stays a string in a variable', { type: 'integer', secret: true }, PLAIN, WHOLE, '5432', '5432'],
     ['takes the default for null', { type: 'string', secret: true, default: SECOND }, NONE, WHOLE, FIRST, SECOND],
+    ['converts a marked member of a map', SETTINGS, MARKED_MEMBER, OF_MEMBER, 'false', 'off'],
+    ['converts a member beside a marked one', SETTINGS, BESIDE_MARKED, OF_MEMBER, 'false', 'off'],
+    ['takes the default of a member', SETTINGS, MARKED_MEMBER, '{{ workload.given.token }}', 'false', 'no'],
+    ['converts an element', FLAGS, `{{ [${VARIABLE} | secret] }}`, CHOICE.replace('given', 'given[0]'), 'false', 'off'],
   ])('%s', async (_, input, given, value, live, sent) => {
     const cloud = await withModule(input, given, value, live);
     expect(await leaksOfApply(cloud)).toEqual([]);
@@ -305,12 +317,35 @@ describe("a module's input from a secret result", () => {
   it.each([
     ['error', { type: 'boolean', secret: true }, PLAIN],
     ['error', { type: 'boolean' }, MARKED],
+    ['error', SETTINGS, MARKED_MEMBER],
+    ['error', SETTINGS, BESIDE_MARKED],
     ['warning', { type: 'string', secret: true, enum: ['a'] }, PLAIN],
   ])('gives the %s of a mismatch with %j, without the value', async (severity, input, given) => {
     const cloud = await withModule(input, given, CHOICE, FIRST);
     const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
     expect(stdout + stderr).toContain(`${severity}[INVALID_VALUE]`);
     expect(leaksOf([FIRST], { stdout, stderr })).toEqual([]);
+  });
+
+  it.each([
+    ['the flag', `${VARIABLE} | secret, 'token': 'a'`],
+    ['its neighbour', `${VARIABLE}, 'token': steps.old.resource.description | secret`],
+  ])('is converted and checked in a map that a loop opens, if %s is marked', async (_, members) => {
+    const withLoop = async (live: string) => {
+      const cloud = await withModule({}, `{{ {'web': {'on': ${members}}} }}`, '', live);
+      const $value = { name: 'DSN', value: "{{ 'on' if iter.one.value.on else 'off' }}" };
+      const env = [{ $loop: { in: '{{ workload.given }}', iterator: 'one' }, $value }];
+      const template = { containers: [{ ...container({}), env }] };
+      const workflow = [google('web', 'run.services.ensure', { name: SERVICE, template })];
+      const inputs = { given: { type: 'object', properties: { web: SETTINGS } } };
+      cloud.writeText('app.yaml', yamlText({ apiVersion: 'infra/v1', metadata: { name: 'app' }, inputs, workflow }));
+      return cloud;
+    };
+    const cloud = await withLoop('false');
+    await cloud.applied();
+    expect(await liveVariable(cloud)).toBe('off');
+    const { stdout, stderr } = await (await withLoop('no')).run(['plan', 'playbook.yaml']);
+    expect(stdout + stderr).toContain('error[INVALID_VALUE]');
   });
 });
 
