@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { objectOf, textAt } from '../../src/core/values/value.ts';
 import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
+import { google } from '../support/cloud/playbooks.ts';
 import type { RealisticCloud } from '../support/cloud/realistic.ts';
 import { MINUTE, P, writeShop } from '../support/scenes/realistic-shop.ts';
-import { applyAsText, instance, open, service } from '../support/scenes/slow-shop.ts';
+import { applyAsText, INSTANCE, instance, open, service } from '../support/scenes/slow-shop.ts';
 
 function failNext(cloud: RealisticCloud, method: string, path: string) {
   const action = { kind: 'lroErrorAfter', error: { code: 13, message: 'An internal error occurred.' } } as const;
@@ -118,5 +120,46 @@ describe('a failed operation', () => {
     });
     expectExit(await cloud.converge(), 6);
     expect(cloud.rows.filter(({ type }) => type === 'provider.fact')).toEqual([]);
+  });
+});
+
+describe('a failed operation that may have set a password', () => {
+  const [FIRST, SECOND] = ['made-up-password-one', 'made-up-password-two'];
+  const secret = (name: string, data: string) => [
+    google(name, 'secretmanager.secrets.ensure', { name: `${P}/secrets/${name}`, replication: { automatic: {} } }),
+    google(`${name}_version`, 'secretmanager.secrets.versions.ensure', { parent: `${P}/secrets/${name}`, data }),
+  ];
+  const declare = (cloud: RealisticCloud, name: string) => {
+    const input = { name: `${INSTANCE}/users/app`, password: `{{ steps.${name}_version.value }}` };
+    const user = google('user', 'sqladmin.instances.users.ensure', input);
+    writeShop(cloud, instance(), ...secret('first', FIRST), ...secret('second', SECOND), user);
+  };
+  const sentPassword = ({ emulator }: RealisticCloud) =>
+    textAt(objectOf(emulator.requests.findLast(({ method }) => method === 'PUT')?.body), 'password');
+
+  async function afterFailedRotation() {
+    const cloud = await open();
+    declare(cloud, 'first');
+    await cloud.applied();
+    declare(cloud, 'second');
+    const { digest } = (await cloud.plan()).plan;
+    failNext(cloud, 'PUT', '/users');
+    return { cloud, digest, failed: await cloud.apply(digest) };
+  }
+
+  it('is uncertain, and a reverted playbook sends the former password again', async () => {
+    const { cloud, failed } = await afterFailedRotation();
+    declare(cloud, 'first');
+    await cloud.applied();
+    expect(sentPassword(cloud)).toBe(FIRST);
+    expect(stepAt(failed.report, 'user').outcome).toBe('uncertain');
+    expect(stepAt((await cloud.plan()).plan, 'user').change).toBe('none');
+  });
+
+  it('is repeated under the same digest', async () => {
+    const { cloud, digest } = await afterFailedRotation();
+    cloud.resetRequests();
+    expectExit(await cloud.apply(digest), 0);
+    expect(sentPassword(cloud)).toBe(SECOND);
   });
 });

@@ -11,6 +11,8 @@ import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
 import { failed, unfinished } from '../../write-kit/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
+import type { Resource } from '../model/resource.ts';
+import { hasSecretToResend } from '../secrets/unread-places.ts';
 
 // Judges the reads before and after a write, and builds the diagnostics of its failures.
 
@@ -53,6 +55,12 @@ export function isPending(seen: PresentObservation): boolean {
 export function sendsAgain(seen: PresentObservation): boolean {
   const { isRevised, unwritten, redeployed, restarted, newOptions } = mergeBehind(seen);
   return isRevised || [unwritten, redeployed, restarted, newOptions].some(({ length }) => length > 0);
+}
+
+/** Whether the update sends a secret that no read returns. */
+export function sendsUnreadSecret(resource: Resource, seen: PresentObservation): boolean {
+  const { isRevised, mergeHistory } = mergeBehind(seen);
+  return isRevised && hasSecretToResend(resource, mergeHistory.secrets?.compared ?? new Set());
 }
 
 /**
@@ -109,5 +117,12 @@ export function mayBeLeft({ detail }: Diagnostic): Diagnostic {
   const unread = 'The create failed, and no read shows whether it has left the resource behind.';
   return diagnostic('OUTCOME_UNKNOWN', sentence`${unread} ${detail}`, {
     hint: 'Plan again when the resource can be read.',
+  });
+}
+
+export function mayHaveSecret({ detail }: Diagnostic): Diagnostic {
+  const unread = 'The update failed, and no read shows whether it has set the secret.';
+  return diagnostic('OUTCOME_UNKNOWN', sentence`${unread} ${detail}`, {
+    hint: 'Mend the cause, or revert the edit. Either way, the next apply sends the declared secret.',
   });
 }

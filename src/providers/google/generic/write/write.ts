@@ -58,8 +58,10 @@ import {
   isConflict,
   isPending,
   mayBeLeft,
+  mayHaveSecret,
   notKept,
   sendsAgain,
+  sendsUnreadSecret,
   stillFailed,
   stoppedWrite,
   UNCONFIRMED,
@@ -125,6 +127,9 @@ class Writer {
     // The intent stays open, so that the next run's read settles who owns the resource.
     if (seen === null && left?.kind === 'failed') return uncertain(this.#operation, mayBeLeft(stopped.why));
     if (seen === null || change === 'delete') return stopped;
+    // A failed operation may have set a secret. The open intent makes a revert send the former one.
+    const hasSentSecret = hasFailedOperation && observation !== null && sendsUnreadSecret(this.#resource, observation);
+    if (hasSentSecret && stopped.kind === 'failed') return uncertain(this.#operation, mayHaveSecret(stopped.why));
     // A fact would say that the built-in part has its password.
     if (mergeBehind(seen).unwritten.length > 0) return stopped;
     const { normalized, memory } = seen.change;
