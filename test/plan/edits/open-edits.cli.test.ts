@@ -273,3 +273,23 @@ describe('a clear that the cloud takes and ignores', () => {
     expect(await cloud.outOfBand('GET', `/compute/v1/${input.name}`)).toMatchObject({ [path]: Object(input)[path] });
   });
 });
+
+describe("an empty map that leaves a step opens no edit for somebody else's entry", () => {
+  it('on Google', async () => {
+    const name = `${PROJECT}/topics/jobs`;
+    const topic = (fields = {}) => [google('it', 'pubsub.topics.ensure', { name, ...fields })];
+    const cloud = await openProjectWith(topic({ labels: {} }));
+    const edit = { topic: { labels: { team: 'data' } }, updateMask: 'labels' };
+    await cloud.outOfBand('PATCH', `/v1/${name}`, edit, 'pubsub');
+    cloud.declare(topic());
+    expect(await openInPlan(cloud)).toEqual([]);
+  });
+
+  it('on Yandex Cloud', async () => {
+    const network = (input = {}) => [ensure('it', 'vpc.network', input)];
+    const cloud = await openConverged(network({ labels: {} }));
+    await cloud.yc('vpc', 'network', 'add-labels', '--name', 'it', '--labels', 'team=data');
+    declareWorkflow(cloud, network());
+    expect(await openInPlan(cloud)).toEqual([]);
+  });
+});
