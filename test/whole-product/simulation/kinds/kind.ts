@@ -34,6 +34,8 @@ export interface MutableField {
   readonly isByHand?: true;
   /** The console sets these in the place of `values`. They may be secrets, so no log can hold them. */
   readonly hiddenValues?: readonly string[];
+  /** It is part of a document that may hold secrets, so no log holds a value that the playbook lacks. */
+  readonly isInDocument?: true;
 }
 
 /** What a kind's input is made from. */

@@ -336,7 +336,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
     {
       mutableFields: [
         ...COMMON,
-        at('deployed.info.title', mutable('spec.info.title', 'first', 'second', 'third')),
+        { ...at('deployed.info.title', mutable('spec.info.title', 'first', 'second', 'third')), isInDocument: true },
         at('execution_timeout', mutable('execution_timeout_seconds', 30, 60), (seconds: number) => `${seconds}s`),
       ],
     },

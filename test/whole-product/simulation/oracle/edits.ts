@@ -103,7 +103,9 @@ export function expectRecords(ledger: Ledger, confirmed: Confirmed): void {
         (field) =>
           isAdopted(field) || isCreateOnly(declared.step, field.input) || warnsOf(step, field, declared, SAID_ONCE),
       );
-      for (const thing of thingsLabelled(run.things, declaredLabel(declared))) {
+      // A resource that the run renames has its former label until then.
+      const renamed = run.things.get(step.resource_id ?? '') ?? [];
+      for (const thing of thingsLabelled(run.things, declaredLabel(declared)).concat(renamed)) {
         const { givers } = ledger.biographyOf(thing);
         for (const { input } of ended) if (givers.get(input) === run.stack) givers.delete(input);
       }
