@@ -1,6 +1,6 @@
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
 import { baseUrlProblem } from '../core/text/urls.ts';
-import { isJsonObject, type JsonObject, mapAt, objectOf } from '../core/values/value.ts';
+import { isJsonObject, type JsonObject, mapAt, objectOf, orNull } from '../core/values/value.ts';
 import type { Answered, HttpClient, Unanswered } from '../http/client.ts';
 import type { Clock } from './forge.ts';
 import { rateLimitPause, reasonOf } from './refusals.ts';
@@ -176,9 +176,5 @@ function pauseAfterTrouble({ isCreate }: Call, result: Result, attempt: number):
 }
 
 function jsonOrNull({ body }: Answered<Buffer>): unknown {
-  try {
-    return JSON.parse(body.toString());
-  } catch {
-    return null;
-  }
+  return orNull(() => JSON.parse(body.toString()));
 }

@@ -27,7 +27,7 @@ import { exceededLimit } from '../../core/text/json-limits.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
 import { isRelated, withoutPositions } from '../../core/value-paths.ts';
-import { type JsonObject, objectOf } from '../../core/values/value.ts';
+import { type JsonObject, objectOf, orNull } from '../../core/values/value.ts';
 import { readBytes } from '../../playbook/files/read-bytes.ts';
 import { ProviderCatalogues } from '../wiring/catalogues.ts';
 import type { Call } from './call.ts';
@@ -123,11 +123,7 @@ export async function readKnown({ host, command, flags }: Call, file: string): P
 
 /** The parser's message would quote the file, which may be a state or a key. */
 function parsed(source: string): JsonObject {
-  try {
-    return objectOf(JSON.parse(source));
-  } catch {
-    return {};
-  }
+  return objectOf(orNull(() => JSON.parse(source)));
 }
 
 /** `validate` stops at the first mistake. A list of millions of mistakes would exhaust the heap. */

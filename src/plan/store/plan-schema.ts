@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { CHANGES } from '../../core/documents/enums.ts';
 import type { Plan } from '../../core/documents/plan.ts';
-import { digestOf, type Json } from '../../core/values/value.ts';
+import { digestOf, type Json, orNull } from '../../core/values/value.ts';
 
 /** Accepts any value but undefined. The input comes from `JSON.parse`, so every value in it is already valid JSON. */
 const json = z.custom<Json>((value) => value !== undefined);
@@ -138,9 +138,5 @@ export function parseStoredPlan(text: string, digest: string) {
 }
 
 function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return orNull(() => JSON.parse(text));
 }
