@@ -17,7 +17,7 @@ import { isConverging } from '../prepare/prepare.ts';
 import type { Conclusion, Settlement, StepRun } from '../step-run.ts';
 import { type IntentEvidence, readAsSent } from './trace-operation.ts';
 import { wasAnswered } from './unanswered-creates.ts';
-import { isFirstWriteOfPart, isGone, isMadeByOthers, verdictOn } from './verdicts.ts';
+import { isFirstWriteOfPart, isGone, isMadeByOthers, keepsDroppedField, verdictOn } from './verdicts.ts';
 
 // Settles an open intent: verdicts.ts says whether its request took effect, and this file which facts follow.
 // apply/journal.ts records the conclusion.
@@ -191,7 +191,7 @@ export async function doneBeforeEdit(run: StepRun, settlement: Settlement, owner
   const { operation, provider_fact: fact } = open.intent;
   if (operation === 'delete' || jsonEquals(fact.desired, declared)) return null;
   if (verdict === 'done') return settlement;
-  if (verdict !== 'not_applied' || provider === null) return null;
+  if (verdict !== 'not_applied' || provider === null || keepsDroppedField(open, run.live)) return null;
   const read = await readAsSent(open, provider, { item, ownership });
   const asSent = read && settleIntent(read.author, open, read.evidence);
   return asSent?.verdict === 'done' ? asSent : null;

@@ -2,6 +2,7 @@
 // derives the facts of each verdict.
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
+import { hasPath, isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { displayObject, isJsonObject, objectOf } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { hasOtherMark } from '../../ownership/identity/resource-index.ts';
@@ -88,6 +89,7 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
       : !isFirstWrite &&
         !hasUnconfirmedValues(evidence) &&
         !keepsDroppedList(author, open, seen) &&
+        !keepsDroppedField(open, seen) &&
         isAsIntended(withDroppedLabels(author), open, seen),
     outlivesDelete: isDelete && isGone(seen) === false && !isSameResource(author, open, seen),
     isOthers: isMadeByOthers(open, seen),
@@ -146,6 +148,15 @@ function keepsDroppedList(
   return (
     list in seen.change.diff && !(list in declaration.desired) && !(list in objectOf(intent.provider_fact.desired))
   );
+}
+
+/** Whether the resource still has a field that the interrupted update was to clear, as under `--prune`. */
+export function keepsDroppedField({ intent }: OpenIntent, seen: Observation | null): boolean {
+  if (intent.operation !== 'update' || seen?.kind !== 'present') return false;
+  const { desired, memory } = intent.provider_fact;
+  const wasToStay = (path: string) =>
+    hasPath(desired, withoutPositions(path)) || memory?.dropped?.some((one) => isRelated(one.path, path));
+  return seen.change.memory.dropped?.some(({ path, is_left }) => !is_left && !wasToStay(path)) === true;
 }
 
 /** Whether the read shows the resource with the values that the intent's request sent. Null if the read can't tell. */

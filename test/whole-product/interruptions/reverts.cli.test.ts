@@ -219,3 +219,34 @@ test("a revert sends a Yandex user's password after its update left no trace, an
   expect(await place.run('recover', 'playbook.yaml', '--abandon', urn ?? '')).toMatchObject({ code: 0 });
   await expectRevertIsSentOnce(place, ON_YANDEX);
 });
+
+describe('a clear by --prune that a kill kept from being sent', () => {
+  const VERSIONS = [{ enabled: false }, {}, { description: 'Pages' }];
+  const channel = { displayName: 'On call', type: 'email', labels: { email_address: 'ops@example.com' } };
+  const scene = {
+    defaults: GOOGLE,
+    steps: (at: number) => [step('it', 'google.monitoring.notificationChannels', { ...channel, ...VERSIONS[at] })],
+    sent: '',
+  };
+
+  test.each([
+    ['as it was', 1],
+    ['edited', 2],
+  ])('leaves the field dropped, if the step is applied %s', async (_, version) => {
+    const place = closeAfterwards(new Workplace({ hasProject: true, isInstant: true }));
+    writeVersion(place, scene, 0);
+    await apply(place);
+    writeVersion(place, scene, 1);
+    const { digest } = await place.run<PlanDocument>('plan', 'playbook.yaml', '--prune');
+    const moments: Moment[] = [];
+    place.beforeWrite = () => void moments.push(place.moment());
+    await place.run('apply', 'playbook.yaml', '--prune', '--confirm', digest ?? '');
+    place.stopWatching();
+    expect(moments).toHaveLength(1);
+    for (const moment of moments) place.returnTo(moment);
+    place.wait(LONG_MS);
+    writeVersion(place, scene, version);
+    await apply(place);
+    expect(stepAt(await plan(place), 'it').dropped).toMatchObject([{ path: 'enabled' }]);
+  });
+});
