@@ -150,5 +150,6 @@ export function judgeBystander({ tally }: Ledger, before: Command<Plan>, after: 
 }
 
 function changesWithTime(step: PlannedStep): boolean {
-  return step.change === 'blocked' || step.unknown.length > 0 || namesOpenIntent(step, 'may still be running');
+  const isUnderWay = namesOpenIntent(step, 'may still be running') || hasCode(step, 'NOT_READY');
+  return step.change === 'blocked' || step.unknown.length > 0 || isUnderWay;
 }
