@@ -1,6 +1,7 @@
 import { lstatSync, mkdirSync, type Stats } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { orNull } from '../../core/values/value.ts';
 import { reason, systemCode } from '../problems.ts';
 import { askGit, GIT_TIMEOUT_MS } from './git.ts';
 import { syncFolder, writeNewFile } from './safe-file.ts';
@@ -43,11 +44,7 @@ export function refuseLink(path: string): Stats | null {
 
 /** Null where the path can't be seen. Whatever opens it then says why. */
 function statsOf(path: string): Stats | null {
-  try {
-    return lstatSync(path, { throwIfNoEntry: false }) ?? null;
-  } catch {
-    return null;
-  }
+  return orNull(() => lstatSync(path, { throwIfNoEntry: false }) ?? null);
 }
 
 /** Throws DiagnosticError (UNSAFE_PATH) for a file that is world-writable, or owned by neither the user nor root. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { causeOf, type Diagnostic, failure } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { once } from '../../core/values/value.ts';
+import { once, orNull } from '../../core/values/value.ts';
 import type {
   DeletionTarget,
   Follower,
@@ -289,11 +289,7 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   }
 
   #validRows(line: Line): readonly ParsedRow[] | null {
-    try {
-      return parseRows(line, this.options);
-    } catch {
-      return null;
-    }
+    return orNull(() => parseRows(line, this.options));
   }
 
   async #factsOf(digest: string, target: string): Promise<readonly ProviderFact[]> {

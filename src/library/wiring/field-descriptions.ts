@@ -1,8 +1,10 @@
 // `--docs`: downloads Google's public discovery documents, without a credential, and keeps them in the user's cache.
+
 import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { orNull } from '../../core/values/value.ts';
 import { HttpClient, type Trouble } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
 import {
@@ -65,9 +67,5 @@ async function save(path: string, document: Buffer): Promise<void> {
 }
 
 function parse(document: Buffer, api: Api) {
-  try {
-    return descriptionsIn(JSON.parse(document.toString()), api);
-  } catch {
-    return null;
-  }
+  return orNull(() => descriptionsIn(JSON.parse(document.toString()), api));
 }
