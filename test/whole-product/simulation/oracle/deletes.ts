@@ -40,7 +40,7 @@ export function judgeRollback(write: Undoing, thing: Thing): void {
   if (goesWithParent(write, thing) || goesWithGroup(write, thing)) judgeContents(write, thing);
   else if (maker === 'console' && meetsUnansweredCreate)
     ledger.tally.excuse('deletes', 'a resource that somebody else made after a create without a response');
-  else if (maker === 'console' && kind && predecessor !== undefined && !differsFromNamesakes(thing, kind))
+  else if (maker === 'console' && kind && predecessor?.maker === run.stack && !differsFromNamesakes(thing, kind))
     ledger.tally.excuse('deletes', 'a recreated resource without a uid');
   else if (maker === run.stack && origin?.command.exitCode !== 0) judgeUndoing(write, thing);
   else throw breach({ exchange }, 2, 'a rollback deleted a resource that no broken run of its stack made', thing);
