@@ -1,5 +1,5 @@
-// If an update got no response, a value that no read shows may be the old one or the new one. A step that goes back to
-// the old one equals its fact, and must still send it.
+// If an update got no response or its operation failed, a value that no read shows may be the old one or the new one. A
+// step that goes back to the old one equals its fact, and must still send it.
 
 import { differingPlaces, type Keys, memberAt, withValue } from '../../core/value-paths.ts';
 import { namedMark } from '../../core/values/redaction-marks.ts';
@@ -10,8 +10,8 @@ type Logged = Pick<Target, 'desired' | 'recorded' | 'interrupted'> & Partial<Pic
 
 /** The places at which such an update has sent another value than the fact's. `isUnread`: no read shows that place. */
 export function unconfirmedPlaces({ recorded, interrupted, history }: Logged, isUnread: (keys: Keys) => boolean) {
-  const { fact, operationState } = interrupted ?? {};
-  const mayHaveArrived = fact?.resource_id !== undefined && isJsonObject(recorded) && operationState !== 'failed';
+  const fact = interrupted?.fact;
+  const mayHaveArrived = fact?.resource_id !== undefined && isJsonObject(recorded);
   const sent = mayHaveArrived ? differingPlaces(recorded, fact.desired) : [];
   const places = [...(history?.memory?.unconfirmed ?? []).map(({ keys }) => keys), ...sent].filter(isUnread);
   return [...new Map(places.map((keys) => [JSON.stringify(keys), keys])).values()];
