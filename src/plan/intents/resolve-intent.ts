@@ -61,7 +61,7 @@ function whenNotApplied(inquiry: Inquiry): Conclusion {
   if (isFirstWriteOfPart(inquiry.author, logged, seen)) return nothing;
   const isOurs = wasAnswered(logged) && !isOthers;
   if (keepsLoggedClaim(inquiry, seen, isOurs)) return nothing;
-  const fact = { ...factOfWrite(inquiry), desired: seen.change.normalized };
+  const fact = withFreshBaseline({ ...factOfWrite(inquiry), desired: seen.change.normalized }, seen.undeclared);
   return { ...nothing, facts: [isOurs ? fact : asFound(inquiry, fact)] };
 }
 

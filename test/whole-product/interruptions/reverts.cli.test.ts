@@ -250,3 +250,35 @@ describe('a clear by --prune that a kill kept from being sent', () => {
     expect(stepAt(await plan(place), 'it').dropped).toMatchObject([{ path: 'enabled' }]);
   });
 });
+
+test("a revert sends a Yandex user's password after its update's operation has failed", async () => {
+  const { place } = await killed(ON_YANDEX);
+  const moment = place.moment();
+  const error = { code: 13, message: 'Internal error' };
+  const operations = Object.entries(moment.yandex.operations).map(([id, one]) => [id, { ...one, error }]);
+  place.returnTo({ ...moment, yandex: { ...moment.yandex, operations: Object.fromEntries(operations) } });
+  await expectRevertIsSentOnce(place, ON_YANDEX);
+});
+
+test('after a killed create and an edit by hand, a label that has left the step is no drift', async () => {
+  const labels = [{ team: 'shop', tier: 'gold' }, { tier: 'gold' }];
+  const steps = (at: number) => [
+    step('it', 'google.pubsub.topics', { name: 'jobs', labels: labels[at] }, { protect: true }),
+  ];
+  const scene = { defaults: GOOGLE, steps, sent: '' };
+  const place = closeAfterwards(new Workplace({ hasProject: true, isInstant: true }));
+  writeVersion(place, scene, 0);
+  const moments: Moment[] = [];
+  place.onServed = ({ kind }) => void (kind === 'write' && moments.push(place.moment()));
+  await apply(place);
+  place.stopWatching();
+  for (const moment of moments)
+    place.returnTo({ ...moment, google: JSON.parse(JSON.stringify(moment.google).replaceAll('"gold"', '"silver"')) });
+  place.wait(LONG_MS);
+  writeVersion(place, scene, 1);
+  const { digest } = await place.run<PlanDocument>('destroy', 'playbook.yaml');
+  await place.run('destroy', 'playbook.yaml', '--confirm', digest ?? '');
+  await apply(place);
+  const drift = await place.run('drift', 'playbook.yaml', '--strict');
+  expect(drift.code, drift.printed).toBe(0);
+});
