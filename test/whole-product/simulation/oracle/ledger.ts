@@ -286,6 +286,8 @@ export class Ledger {
     const born = new Biography(maker, exchange.request, this.#goneUnnoticed.get(label), exchange.at);
     born.wasGivenUp = followsItsContainer(thing, exchange);
     born.cameDuringCreate = maker === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
+    // A restored resource comes back with others' edits.
+    born.wasTouched = exchange.request.includes(':undelete') && born.predecessor?.wasTouched !== false;
     // A baseline passes to a namesake that the cloud knows only by its name.
     for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);
     if (maker !== 'console' && command !== undefined) {
