@@ -129,7 +129,7 @@ describe('a failed operation that may have set a password', () => {
     google(name, 'secretmanager.secrets.ensure', { name: `${P}/secrets/${name}`, replication: { automatic: {} } }),
     google(`${name}_version`, 'secretmanager.secrets.versions.ensure', { parent: `${P}/secrets/${name}`, data }),
   ];
-  const declare = (cloud: RealisticCloud, name: string) => {
+  const usePassword = (cloud: RealisticCloud, name: string) => {
     const input = { name: `${INSTANCE}/users/app`, password: `{{ steps.${name}_version.value }}` };
     const user = google('user', 'sqladmin.instances.users.ensure', input);
     writeShop(cloud, instance(), ...secret('first', FIRST), ...secret('second', SECOND), user);
@@ -139,9 +139,9 @@ describe('a failed operation that may have set a password', () => {
 
   async function afterFailedRotation() {
     const cloud = await open();
-    declare(cloud, 'first');
+    usePassword(cloud, 'first');
     await cloud.applied();
-    declare(cloud, 'second');
+    usePassword(cloud, 'second');
     const { digest } = (await cloud.plan()).plan;
     failNext(cloud, 'PUT', '/users');
     return { cloud, digest, failed: await cloud.apply(digest) };
@@ -149,7 +149,7 @@ describe('a failed operation that may have set a password', () => {
 
   it('is uncertain, and a reverted playbook sends the former password again', async () => {
     const { cloud, failed } = await afterFailedRotation();
-    declare(cloud, 'first');
+    usePassword(cloud, 'first');
     await cloud.applied();
     expect(sentPassword(cloud)).toBe(FIRST);
     expect(stepAt(failed.report, 'user').outcome).toBe('uncertain');
