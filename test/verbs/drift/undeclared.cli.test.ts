@@ -240,3 +240,20 @@ test('a member that changes the meaning of a declared element is printed once', 
   const { stdout } = await cloud.run(['drift', 'playbook.yaml']);
   expect(stdout.match(/allowed\[0\]\.ports: /g)).toHaveLength(1);
 });
+
+test('a duration that goes from its default to 0s is drift, and --revert ends it', async () => {
+  const [topic, name] = [`${SHOP}/topics/jobs`, `${SHOP}/subscriptions/worker`];
+  const retryPolicy = { maximumBackoff: '300s' };
+  const cloud = await openShop([
+    google('jobs', 'pubsub.topics.ensure', { name: topic }),
+    google('worker', 'pubsub.subscriptions.ensure', { name, topic, retryPolicy }),
+  ]);
+  await byHand(cloud, 'ann', `PATCH pubsub v1/${name}`, {
+    subscription: { retryPolicy: { ...retryPolicy, minimumBackoff: '0s' } },
+    updateMask: 'retryPolicy',
+  });
+  const fields = [{ path: 'retryPolicy.minimumBackoff', before: '10s', actual: '0s', verdict: 'drift' }];
+  expect(await driftWithFields(cloud)).toMatchObject({ code: 2, fields });
+  await cloud.applied('--revert');
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
+});

@@ -18,7 +18,7 @@ import {
   objectOf,
   onceWeakly,
 } from '../../../../core/values/value.ts';
-import { differsFromUnset, isDefault, isMeantWhenEmpty } from '../model/defaults.ts';
+import { differsFromUnset, hasDefault, isDefault, isMeantWhenEmpty } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { GuardingList } from '../model/guarding-lists.ts';
 import { inElement, isNamed, isNamedElement, type NamedPaths, namedPathsIn, nameIn } from '../model/named-paths.ts';
@@ -305,8 +305,9 @@ class SettingsWalk {
   #value(node: Node, live: Json): void {
     const { field, path, keys } = node;
     const value = this.#watchedPart(live, node);
-    // `false` and `0` are kept, so that a change can say what was there before.
-    const isBlank = isAbsent(value, field) && !['boolean', 'number'].includes(typeof value);
+    // `false` and `0` are kept, so that a change can say what was there before. So is a `0s` in place of a default.
+    const displacesDefault = field.type === 'duration' && hasDefault(field) && !isDefault(value, field);
+    const isBlank = isAbsent(value, field) && !['boolean', 'number'].includes(typeof value) && !displacesDefault;
     const others = field.rules.lists.shared?.[field.path] === true ? [] : listOf(live);
     const ofOthers = others
       .filter((item) => this.#isTheirs(item, field) || isNamedElement(node.named, field, item))
