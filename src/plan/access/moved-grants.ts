@@ -21,8 +21,8 @@ import {
   declaredAccess,
   isOfRun,
 } from '../declared/access.ts';
+import { hasEphemeral } from '../declared/in-other-stacks.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
-import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { accessListOf, appliedAccess, droppedFromList, entriesGiving, withAppliedEntries } from './step-access.ts';
 
@@ -53,7 +53,7 @@ export async function spareEntries(context: Planning, run: StepRun, seen: Presen
     const step = certain[0] ?? possible().find(isElsewhere);
     if (step === undefined) continue;
     spared.push(access);
-    if (certain.length === 0) run.note(staysInDoubt(prepared, run, accessText(access), step));
+    if (certain.length === 0) run.note(staysInDoubt(context, run, accessText(access), step));
     if (certain.every(isElsewhere) && ownership.ownedAs(grant.urn).length === 0) unclaimed.push(access);
   }
   const list = accessListOf(run.item) ?? '';
@@ -62,9 +62,9 @@ export async function spareEntries(context: Planning, run: StepRun, seen: Presen
 }
 
 /** The warning for `access` that the `run` keeps, because a step outside the plan may declare it. */
-export function staysInDoubt(prepared: Prepared, run: StepRun, access: string, step: LinkedStep): Diagnostic {
+export function staysInDoubt(context: Planning, run: StepRun, access: string, step: LinkedStep): Diagnostic {
   const detail = sentence`${access} stays: ${phraseSentence(whyStays({ step, isCertain: false }))}.`;
-  return diagnostic('NOT_PRUNED', detail, { hint: wayToKnow(prepared, run.stack, step) });
+  return diagnostic('NOT_PRUNED', detail, { hint: wayToKnow(context, run.stack, step) });
 }
 
 /** A step that declares the grant of a removed step. */
@@ -138,12 +138,13 @@ export function whyStays({ step: { step, stack }, isCertain }: Heir): Phrase {
 }
 
 /** Says how the unknown members of a `step` can become known to a plan of `stack`. */
-export function wayToKnow(prepared: Prepared, stack: string, step: LinkedStep): Hint {
+export function wayToKnow({ prepared, ports }: Planning, stack: string, step: LinkedStep): Hint {
   if (isOfRun(prepared, step))
     return 'That step lists members that are unknown until the apply. Apply this plan, then prune again.';
   const other = stackName(step.stack);
   const why = 'That step has a value that only its own plan can read.';
   if (other === stack) return `${why} Plan again without naming a playbook, so that the plan has the whole stack.`;
+  if (hasEphemeral(ports, stack, other)) return `${why} Write that value out in the step, and plan again.`;
   const plan = infra('plan', '--stacks', [stack, other].sort().join(), ...(prepared.options.prune ? ['--prune'] : []));
   return advice`${why} Plan both together: \`${plan}\``;
 }

@@ -41,8 +41,7 @@ export function notPruned(
   if (reason.openEditOf !== undefined) return heldByOpenEdit(context, item, why, reason.openEditOf);
   const byConsent = wayAfterCreate(reason, item) ?? wayByConsent(reason, context, item);
   const release =
-    handOverHint(ownership, address, whyUndeletable) ??
-    (byConsent === null ? ownHint(reason, context, item) : undefined);
+    handOverHint(context, address, whyUndeletable) ?? (byConsent === null ? ownHint(reason, context, item) : undefined);
   const way =
     wayForFormer(reason, context, item) ??
     release ??

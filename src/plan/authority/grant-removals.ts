@@ -74,7 +74,7 @@ export function removalSteps(context: PlanContext, authorities: Authorities, own
       continue;
     }
     const unread = removal.late.find((step) => !isOfRun(prepared, step));
-    if (unread !== undefined) notes.set(removal.urn, [staysInDoubt(prepared, removal.by, 'It', unread)]);
+    if (unread !== undefined) notes.set(removal.urn, [staysInDoubt(context, removal.by, 'It', unread)]);
     if (removal.membership !== undefined) {
       steps.push(afterJoining(item, removal, joining));
       continue;

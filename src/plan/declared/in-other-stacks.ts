@@ -1,6 +1,6 @@
 // A resource that any stack of infra.yaml declares is not pruned, so a step can move between stacks in either order.
 
-import { advice, type Hint, infra, sentence } from '../../core/command-hints.ts';
+import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, detailText, diagnostic, isError } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
@@ -66,7 +66,7 @@ export async function declaredByListedStacks(
     ].filter(({ item }) => item.stack !== claim.stack);
     const certain = matches.filter(isCertain);
     // The prune offers the claim to this step's stack, and an ephemeral stack takes no offer.
-    const lasting = certain.find(({ item }) => ports.isEphemeral?.(stackName(item.stack)) !== true);
+    const lasting = certain.find(({ item }) => !hasEphemeral(ports, stackName(item.stack)));
     const match = lasting ?? certain[0] ?? matches[0];
     if (match !== undefined) kept.set(claim.urn, declaredBy(match));
   }
@@ -93,11 +93,16 @@ function movedToLoops(uploads: readonly Owned[], loops: readonly string[], decla
   });
 }
 
-/** Whether infra.yaml lists the claim's stack beside the run's, and that stack certainly no longer declares the resource. */
+/** Whether the claim's stack is a lasting one that infra.yaml lists beside the run's, and certainly no longer declares it. */
 export async function hasLeftListedStack(context: Planning, claim: Owned): Promise<boolean> {
-  const stack = await listedStackOf(context, claim);
+  const stack = hasEphemeral(context.ports, claim.stack) ? undefined : await listedStackOf(context, claim);
   if (stack?.unlisted && context.ownership.declarationOf(claim)?.action.fileInputs !== undefined) return false;
   return stack?.warning === null && stack.parts.every(({ matcher }) => matcher.declaring(claim).length === 0);
+}
+
+/** An ephemeral stack neither makes nor takes an offer, and `--stacks` refuses it. */
+export function hasEphemeral(ports: PruningRun['ports'], ...stacks: readonly string[]): boolean {
+  return stacks.some((stack) => ports.isEphemeral?.(stack));
 }
 
 /** The address of a delete step for the resource in the claim's stack, if infra.yaml lists that beside the run's. */
@@ -229,12 +234,12 @@ export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null 
 }
 
 /** How to end a hold of `declaredByListedStacks`. Null if `why` is another reason. */
-export function handOverHint(ownership: Ownership, urn: string, why: Phrase | undefined): Hint | null {
+export function handOverHint({ ports, ownership }: Pick<PruningRun, 'ports' | 'ownership'>, urn: string, why?: Phrase) {
   if (why?.key !== 'declared_by_stack' && why?.key !== 'maybe_declared_by_stack') return null;
   const claim = ownership.entryOf(urn);
   if (claim === null) return null;
   const [stack = '', address = ''] = why.parts.map(String);
-  if (why.key === 'maybe_declared_by_stack' && claim.offeredTo === stack) {
+  if (why.key === 'maybe_declared_by_stack' && claim.offeredTo === stack && !hasEphemeral(ports, stack)) {
     const both = infra('plan', '--stacks', [claim.stack, stack].sort().join(), '--prune');
     return advice`Only the plan of stack ${stack} can tell which resource its step means. Plan both together: \`${both}\``;
   }

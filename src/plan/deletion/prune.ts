@@ -28,7 +28,7 @@ import { AFTER_DEFERRAL, hasLostStep, hintsOncePerUse, notPruned } from '../advi
 import type { AdvisedReason } from '../advice/past-protection.ts';
 import type { Planning } from '../context.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
-import { hasLeftListedStack, offerVerdict } from '../declared/in-other-stacks.ts';
+import { hasEphemeral, hasLeftListedStack, offerVerdict } from '../declared/in-other-stacks.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 import { playbookOf, type Undeclared } from '../declared/undeclared-resources.ts';
 import { orderOf } from '../graph/edges.ts';
@@ -271,14 +271,9 @@ function offerOf({ prepared, ownership }: Planning, owned: Owned, { held }: Prep
 }
 
 /** If a step with unknown values may declare the grant, adds the hint on how to make them known. */
-function withWayToKnow(
-  { prepared }: Planning,
-  reason: AdvisedReason,
-  owned: Owned,
-  heir: Heir | undefined,
-): AdvisedReason {
+function withWayToKnow(context: Planning, reason: AdvisedReason, owned: Owned, heir: Heir | undefined): AdvisedReason {
   if (heir === undefined || !mentions(reason.why, 'may_be_declared_by')) return reason;
-  return { ...reason, hint: wayToKnow(prepared, owned.stack, heir.step) };
+  return { ...reason, hint: wayToKnow(context, owned.stack, heir.step) };
 }
 
 /**
@@ -300,7 +295,8 @@ async function withJointPrune(context: Planning, reason: AdvisedReason): Promise
   const user = reason.user && ownership.entryOf(reason.user.urn);
   if (user == null || !isConverging(prepared) || !(await hasLeftListedStack(context, user))) return reason;
   const stacks = [...stacksOfPlaybooks([prepared.playbook], prepared.options), user.stack].sort();
-  if (!stacks.every((stack) => context.ports.otherPlaybooks?.knowsPlaybooksOf(stack))) return reason;
+  const areListed = stacks.every((stack) => context.ports.otherPlaybooks?.knowsPlaybooksOf(stack));
+  if (!areListed || hasEphemeral(context.ports, ...stacks)) return reason;
   const why = mentions(reason.why, 'user_declared')
     ? phrase('needed_by', phrase('user_dropped', user.urn))
     : reason.why;

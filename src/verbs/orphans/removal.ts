@@ -76,7 +76,7 @@ async function sparingDeclared(ports: CleanUpOptions, found: FoundOrphans, { sta
   for (const { urn } of atUncertainServer(found.playbooks, orphans))
     if (!kept.has(urn)) kept.set(urn, phrase('several_servers'));
   const warnings = [...kept].map(([urn, why]) => {
-    const way = why.key === 'several_servers' ? NAME_SERVER : handOverHint(ownership, urn, why);
+    const way = why.key === 'several_servers' ? NAME_SERVER : handOverHint(run, urn, why);
     const hint = way ?? advice`To leave it to that step: ${infra('forget', urn)}`;
     return diagnostic('NOT_PRUNED', sentence`It stays: ${phraseSentence(why)}.`, { urn, hint });
   });

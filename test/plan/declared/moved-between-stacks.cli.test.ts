@@ -25,6 +25,12 @@ async function followHints(stacks: Stacks, report: Report): Promise<void> {
   await expectSettled(stacks);
 }
 
+function asPreview(stacks: Stacks, name: string): Stacks {
+  const config = stacks.cloud.readText('infra.yaml');
+  stacks.cloud.writeText('infra.yaml', config.replace(`${name}: {`, `${name}: { ephemeral: true,`));
+  return stacks;
+}
+
 describe('a resource whose step has moved to another stack', () => {
   test.each([
     'destroy --stack old --prune',
@@ -299,12 +305,83 @@ test('a resource is offered to the lasting stack that declares it, and not to a 
 });
 
 test("a preview's resource is not offered to the lasting stack that declares it", async () => {
-  const stacks = await afterMoving();
-  stacks.cloud.writeText(
-    'infra.yaml',
-    stacks.cloud.readText('infra.yaml').replace('old: {', 'old: { ephemeral: true,'),
-  );
+  const stacks = asPreview(await afterMoving(), 'old');
   const { digest } = await stacks.cloud.json('plan --stack old --prune');
   expect((await stacks.runFlat(`apply --stack old --prune --confirm ${digest}`)).code).toBe(2);
   expect(stacks.cloud.readText('.infra/eventlog.jsonl')).not.toContain('offered_to');
+});
+
+test('a step that has left a preview waits for no offer, and takes its resource over', async () => {
+  const stacks = asPreview(await afterMoving(), 'old');
+  const { output } = await stacks.runFlat('plan --stack new');
+  expect(output).toContain('--take-over old');
+  expect(output).not.toMatch(/--stacks|offer/);
+  await stacks.confirmFlat('apply --stack new --take-over old');
+  await expectSettled(stacks);
+});
+
+test("a preview's prune is not advised to plan with a lasting stack, which --stacks refuses", async () => {
+  const stacks = await openStacks();
+  list(stacks);
+  const topic = JOBS.input.name;
+  const input = { name: topic.replace('/topics/', '/subscriptions/'), topic };
+  stacks.writeWorkflow([REST, JOBS], {}, 'old.yaml');
+  stacks.writeWorkflow([{ step: 'worker', action: 'google.pubsub.subscriptions.ensure', input }], {}, 'new.yaml');
+  await stacks.confirmFlat('apply --all');
+  stacks.writeWorkflow([REST], {}, 'old.yaml');
+  stacks.writeWorkflow([topicNamed('mail', 'mail')], {}, 'new.yaml');
+  expect((await stacks.runFlat('plan --stack old --prune')).output).toContain('--stacks new,old');
+  const { output } = await asPreview(stacks, 'old').runFlat('plan --stack old --prune');
+  expect(output).toContain('worker');
+  expect(output).not.toContain('--stacks');
+});
+
+describe('a grant that a step with an unknown member may declare', () => {
+  const contact = topicNamed('contact', 'contact', { labels: { name: 'ann' } });
+  const lookUp = { step: 'lookUp', action: 'google.pubsub.topics.describe', input: { name: contact.input.name } };
+  const [ANN, READ_ANN] = ['ann@acme.example', '{{ steps.lookUp.resource.labels.name }}@acme.example'];
+  const grant = (resource: string, role: string, user: string) => ({
+    step: 'ann',
+    action: 'google.iam.bindings.ensure',
+    input: { resource, role, member: `user:${user}` },
+  });
+
+  async function afterLeaving(applied: readonly object[], kept: readonly object[], moved: object): Promise<Stacks> {
+    const stacks = await openStacks();
+    list(stacks);
+    stacks.writeWorkflow([contact, ...applied], {}, 'old.yaml');
+    stacks.writeWorkflow([REST], {}, 'new.yaml');
+    await stacks.confirmFlat('apply --stack old');
+    stacks.writeWorkflow([contact, ...kept], {}, 'old.yaml');
+    stacks.writeWorkflow([lookUp, moved], {}, 'new.yaml');
+    return stacks;
+  }
+
+  test('is not to be planned together with a preview, which --stacks refuses', async () => {
+    const viewer = (user: string) => grant('projects/acme-dev', 'roles/viewer', user);
+    const stacks = await afterLeaving([viewer(ANN)], [], viewer(READ_ANN));
+    await stacks.confirmFlat('apply --stack old --prune');
+    expect((await stacks.runFlat('plan --stack old --prune')).output).toContain('--stacks new,old');
+    const { output } = await asPreview(stacks, 'new').runFlat('plan --stack old --prune');
+    expect(output).toContain('first remove the step ann from stack new');
+    expect(output).not.toContain('--stacks');
+  });
+
+  test.each(['old', 'new'])('leaves its list once the member is written out, if %s is a preview', async (preview) => {
+    const owners = { role: 'OWNER', specialGroup: 'projectOwners' };
+    const sales = (...readers: object[]) => ({
+      step: 'sales',
+      action: 'google.bigquery.datasets.ensure',
+      input: { name: 'projects/acme-dev/datasets/sales', location: 'EU', access: [owners, ...readers] },
+    });
+    const reader = (user: string) =>
+      grant('//bigquery.googleapis.com/projects/acme-dev/datasets/sales', 'roles/bigquery.dataViewer', user);
+    const applied = [sales({ role: 'READER', userByEmail: ANN })];
+    const stacks = asPreview(await afterLeaving(applied, [sales()], reader(READ_ANN)), preview);
+    const { output } = await stacks.runFlat('plan --stack old');
+    expect(output).toContain('Write that value out');
+    expect(output).not.toContain('--stacks');
+    stacks.writeWorkflow([reader('bob@acme.example')], {}, 'new.yaml');
+    expect((await stacks.cloud.json('plan --stack old')).summary.update).toBe(1);
+  });
 });
