@@ -59,7 +59,7 @@ function accountsOf(prepared: Prepared, run: StepRun, claim: Owned, inDoubt?: Js
   const { live, item, declared, desired } = run;
   if (live === null || !isComparable(run, live, claim)) return null;
   const step = { prepared, run, live, claim, read: new ReadEvidence({ ...item, live }, declared) };
-  const edits = editsOf(claim, item.revert ? declared : desired, inDoubt);
+  const edits = editsOf(claim, item.revert ? declared : desired, inDoubt, step.read);
   return edits.filter((edit) => !isUnknownAt(desired, edit)).map((edit) => accountFor(step, edit));
 }
 
@@ -75,10 +75,8 @@ function dangersOfAdoption({ change, live, item, declared, desired }: StepRun, c
 
 /** Gives the step the open edits and the warnings of `now`, its copy with the values that the apply knows. */
 export function takeOverAccounts(run: StepRun, now: StepRun): void {
-  noteOnce(
-    run,
-    now.diagnostics.filter(({ code }) => code === 'EDIT_NOT_SENT'),
-  );
+  const notSent = now.diagnostics.filter(({ code }) => code === 'EDIT_NOT_SENT');
+  noteOnce(run, notSent);
   setOpenEdits(run, now.openEdits);
 }
 

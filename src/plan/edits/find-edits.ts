@@ -16,14 +16,15 @@ import {
   type JsonObject,
   type ValueObject,
 } from '../../core/values/value.ts';
+import type { ReadEvidence } from './read-evidence.ts';
 
 export interface FoundEdit extends InputEdit {
   /** The log has it as open, and the step has not edited the field since. */
   readonly isRecorded: boolean;
 }
 
-/** The edits that lead to `desired`. `inDoubt` are the values of an update that may have arrived. */
-export function editsOf(claim: Owned, desired: ValueObject, inDoubt?: Json): readonly FoundEdit[] {
+/** The edits that lead to `desired`. `inDoubt` are the values of an update that may have arrived, as `read` may show. */
+export function editsOf(claim: Owned, desired: ValueObject, inDoubt?: Json, read?: ReadEvidence): readonly FoundEdit[] {
   const { lastDesired, memory: { unsent = [] } = {} } = claim;
   const fresh = knownEdits(lastDesired, desired);
   const isFresh = ({ keys }: InputEdit) => fresh.some((edit) => overlap(edit.keys, keys));
@@ -33,7 +34,7 @@ export function editsOf(claim: Owned, desired: ValueObject, inDoubt?: Json): rea
     isFresh(edit) || isOpen(edit) ? { ...edit, isRecorded: !isFresh(edit) } : [],
   );
   const doubted = inDoubt === undefined ? [] : knownEdits(inDoubt, desired);
-  const further = doubted.filter(({ keys }) => !edits.some((edit) => overlap(edit.keys, keys)));
+  const further = doubted.filter(({ keys }) => edits.every((edit) => !overlap(edit.keys, keys) || read?.shows(edit)));
   return [...edits, ...further.map((edit) => ({ ...edit, isRecorded: false }))];
 }
 

@@ -111,26 +111,26 @@ export function whyOnlyFound(run: StepRun, includeFound: boolean): readonly Diag
 }
 
 const MADE_BY_OTHERS = 'The live resource was created at another time, so it does not count as made by this stack';
+const DIFFERS = 'The live resource differs from that request, and the confirmed run records it as it is';
 
 export function noteOpenIntent(run: StepRun): void {
   if (run.settlement === null) return;
-  const { open, verdict } = run.settlement;
+  const { open, verdict, facts } = run.settlement;
+  const isCreate = open.intent.operation === 'create';
   const isOthers = run.settlement.verdict === 'not_applied' && run.settlement.isOthers;
   // `runningNotes` tells of it.
   if (open.isRunning) return;
   const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
-  // An update or a delete may take several requests, and some of them may have taken effect. So only a create is said
-  // to have had no effect.
-  const [shown, next] =
-    open.intent.operation === 'create'
-      ? ['A read shows no effect', 'so the request is sent again']
-      : ['A read shows that it is not complete', 'so the rest is planned again'];
+  // An update or a delete may have taken effect in part, so only a create is said to have had no effect.
+  const [shown, next] = isCreate
+    ? ['A read shows no effect', 'so the request is sent again']
+    : ['A read shows that it is not complete', 'so the rest is planned again'];
   const recorded = mayStillLand(run)
     ? `and a confirmed run records that once the request is ${LANDING_MINUTES} minutes old`
     : 'and the confirmed run records that';
   const finding = {
     done: 'A read shows that it was done, and the confirmed run records that',
-    not_applied: `${shown}, ${isSentAgain ? next : recorded}`,
+    not_applied: isCreate && facts.length > 0 ? DIFFERS : `${shown}, ${isSentAgain ? next : recorded}`,
     hidden: 'The resource is absent or hidden, so the request is sent again to find out',
     pending: `Its ${operationText(open)} may still be running, and is resumed`,
     unresolved: 'The outcome is unknown',

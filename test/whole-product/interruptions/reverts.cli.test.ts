@@ -156,8 +156,8 @@ async function apply(place: Workplace, digest?: string | null): Promise<string[]
     .map(({ text, payload }) => `${text} ${payload}`);
 }
 
-/** The second version's request has arrived, and its response never did. */
-async function killed(scene: Scene) {
+/** The first of the second version's `writes` has arrived, and its response never did. */
+async function killed(scene: Scene, writes = 1) {
   const place = closeAfterwards(new Workplace({ hasProject: true, isInstant: true }));
   writeVersion(place, scene, 1);
   await apply(place);
@@ -167,8 +167,8 @@ async function killed(scene: Scene) {
   place.onServed = ({ kind }) => void (kind === 'write' && moments.push(place.moment()));
   await apply(place, digest);
   place.stopWatching();
-  expect(moments).toHaveLength(1);
-  for (const moment of moments) place.returnTo(moment);
+  expect(moments).toHaveLength(writes);
+  for (const moment of moments.slice(0, 1)) place.returnTo(moment);
   place.wait(LONG_MS);
   return { place, digest };
 }
@@ -276,9 +276,23 @@ test('after a killed create and an edit by hand, a label that has left the step 
     place.returnTo({ ...moment, google: JSON.parse(JSON.stringify(moment.google).replaceAll('"gold"', '"silver"')) });
   place.wait(LONG_MS);
   writeVersion(place, scene, 1);
+  expect((await plan(place)).printed.replace(/\s+/g, ' ')).toContain('The live resource differs from that request');
   const { digest } = await place.run<PlanDocument>('destroy', 'playbook.yaml');
   await place.run('destroy', 'playbook.yaml', '--confirm', digest ?? '');
   await apply(place);
   const drift = await place.run('drift', 'playbook.yaml', '--strict');
   expect(drift.code, drift.printed).toBe(0);
+});
+
+test.each([
+  ['messageRetentionDuration', 'google.pubsub.topics', GOOGLE, 1],
+  ['description', 'yandex.vpc.network', YANDEX, 2],
+])('a removed %s is named after its killed update and an edit by hand', async (field, kind, defaults, writes) => {
+  const input = (at: number) => ({ name: 'main', labels: { tier: 'gold' }, ...(at > 0 && { [field]: `${at}000s` }) });
+  const scene = { defaults, steps: (at: number) => [step('it', kind, input(at))], sent: '' };
+  const { place } = await killed(scene, writes);
+  const { google, yandex, ...rest } = place.moment();
+  place.returnTo({ ...rest, ...JSON.parse(JSON.stringify({ google, yandex }).replaceAll('"gold"', '"silver"')) });
+  writeVersion(place, scene, 0);
+  expect((await plan(place)).printed).toMatch(new RegExp(`${field}(: The line)? left the playbook`));
 });
