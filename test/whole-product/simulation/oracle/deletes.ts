@@ -25,6 +25,9 @@ export function judgeDelete(write: Write, thing: Thing): void {
   // An update deletes a record set's old values, and the set goes with its last value.
   else if (thing.type === 'dns.record_set' && stepFor(write, thing, 'update') && isUnseenEdit(write, thing))
     ledger.tally.excuse('deletes', 'an edit just before the write');
+  // A router's parts are written as one list, which lacks a part that was made after the request had left.
+  else if (parent?.type === 'compute.routers' && ledger.biographyOf(thing).bornAt >= (exchange.sentAt ?? exchange.at))
+    ledger.tally.excuse('deletes', 'an edit just before the write');
   else if (!isRollback) throw breach(write, 1, 'a resource was deleted without a step that showed it', thing);
   else judgeUndoing(write, thing);
 }

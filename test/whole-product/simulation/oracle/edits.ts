@@ -5,6 +5,7 @@ import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
+import { GATE } from './readiness.ts';
 import {
   appliedFrom,
   Breach,
@@ -76,13 +77,24 @@ export function followValues(ledger: Ledger, exchange: Exchange, sender: Confirm
     if (after === undefined || kind === undefined) continue;
     const run = sender && ledger.partFor(sender, after, exchange.before);
     const declared = run && appliedFrom(run).declared.find((one) => declaredLabel(one) === labelOf(after));
-    const { givers } = ledger.biographyOf(after);
+    const biography = ledger.biographyOf(after);
+    const { givers } = biography;
+    biography.wasClosedByRun ||= exchange.by !== 'console' && hasGate(before) && !hasGate(after);
     for (const field of fieldsOf({ kind })) {
       if (before !== undefined && isSame(liveValueOf(before, field), liveValueOf(after, field))) continue;
-      givers.delete(field.input);
+      const wasGiven = givers.delete(field.input);
+      // An interrupted create is known by its values.
+      if (wasGiven && exchange.by === 'console' && biography.claims.size === 0 && givers.size > 0) {
+        ledger.tally.excuse('edits that the cloud lacks', 'a resource that differs from its step');
+        givers.clear();
+      }
       if (run !== undefined && declared !== undefined) noteGiven(ledger, run.stack, declared, after, field);
     }
   }
+}
+
+function hasGate(thing: Thing | undefined): boolean {
+  return valueAt(thing?.fields, GATE) !== undefined;
 }
 
 function noteGiven(ledger: Ledger, stack: Command['stack'], declared: Declared, thing: Thing, field: MutableField) {
@@ -143,15 +155,26 @@ function judgeNamed(ledger: Ledger, ensured: Ensured, isSent: (field: MutableFie
 }
 
 /** An option is no field. One that names an account shows in some field once it has arrived. */
-function lacksOption({ declared, thing }: Omit<Ensured, 'step'>, path: string): boolean {
+function lacksOption({ declared, thing }: Pick<Ensured, 'declared' | 'thing'>, path: string): boolean {
   const value = path.startsWith('options.') ? valueAt(declared.step, path) : undefined;
   return typeof value === 'string' && !JSON.stringify(thing.fields).includes(value);
 }
 
-function judgeAlarms({ tally }: Ledger, ensured: Omit<Ensured, 'step'>, diagnostics: readonly Diagnostic[]): void {
-  const { declared } = ensured;
+/** Whether the step is back at the option that the cloud has kept, after an edit that stayed open. */
+export function undoesOpenEdit(applied: Applied, ensured: Omit<Ensured, 'step' | 'stack'>, path: string): boolean {
+  const wasOpen = path.startsWith('options.') && applied.openEdits.some((one) => pathsIn(one).includes(path));
+  const wasCreatedWith = applied.biography.request.includes(
+    encodeURIComponent(String(valueAt(ensured.declared.step, path))),
+  );
+  return wasOpen && (wasCreatedWith || !lacksOption(ensured, path));
+}
+
+function judgeAlarms(ledger: Ledger, ensured: Omit<Ensured, 'step'>, diagnostics: readonly Diagnostic[]): void {
+  const { declared, thing } = ensured;
+  const isReopened = ledger.biographyOf(thing).wasClosedByRun && hasGate(thing);
   for (const alarm of openEditsIn(diagnostics)) {
-    tally.count('open edits');
+    ledger.tally.count('open edits');
+    if (isReopened && pathsIn(alarm).includes(GATE)) continue;
     if (fieldsNamedBy(alarm, declared).some((field) => !hasArrived(ensured, field))) continue;
     if (pathsIn(alarm).some((path) => lacksOption(ensured, path))) continue;
     throw new Breach(4, 'an edit is called open, and the cloud has it', `${declared.address} ${alarm.detail}`);

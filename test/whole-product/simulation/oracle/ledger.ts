@@ -66,6 +66,8 @@ export class Biography {
   isCertainlyProtected = false;
   /** Somebody in the console, or a late request, has changed it or its parts. */
   wasTouched = false;
+  /** A run has removed the label that an `until` waits for, which no step declares. */
+  wasClosedByRun = false;
   /** The stacks whose runs have changed it. */
   readonly writers = new Set<Stack>();
 
@@ -288,7 +290,8 @@ export class Ledger {
     born.cameDuringCreate = maker === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
     // A restored resource comes back with others' edits.
     born.wasTouched = exchange.request.includes(':undelete') && born.predecessor?.wasTouched !== false;
-    // A baseline passes to a namesake that the cloud knows only by its name.
+    // An open edit passes to a namesake, and so does a baseline if the cloud knows the thing only by its name.
+    born.wasClosedByRun = born.predecessor?.wasClosedByRun === true;
     for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);
     if (maker !== 'console' && command !== undefined) {
       const { declared } = 'shown' in command ? (command as Confirmed).shown : command;

@@ -23,6 +23,10 @@ export function judgeLosses(
     const isInLog = thing !== undefined && ledger.isKnown(thing) && ledger.biographyOf(thing).isInLog;
     return isInLog || !ledger.tally.excuse('requests before the judge', 'a user that the log lacks');
   };
-  const loss = judge.unannounced('shown' in command ? command.shown.document : null).find(isOfStack);
+  const landedMeanwhile = ({ user: { key } }: Loss) =>
+    command.exchanges.some(({ by, before, after }) => by === 'late' && !before.has(key) && after.has(key)) &&
+    ledger.tally.excuse('requests before the judge', 'a write that lands after its command');
+  const losses = judge.unannounced('shown' in command ? command.shown.document : null);
+  const loss = losses.find((one) => isOfStack(one) && !landedMeanwhile(one));
   if (loss !== undefined) throw new Breach(2, 'a resource lost what it uses, and no plan said so', describeLoss(loss));
 }

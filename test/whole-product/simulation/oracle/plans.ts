@@ -6,7 +6,7 @@ import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Exchange } from '../world/things.ts';
 import { judgeUndoOfAccepted, type OwnedStep } from './adoptions.ts';
-import { isOpen, judgePlannedEdits } from './edits.ts';
+import { isOpen, judgePlannedEdits, undoesOpenEdit } from './edits.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { asksForReplacement, judgeListedEdits } from './replacements.ts';
 import { lagsBehindDelete, NOT_AS_DECLARED } from './reports.ts';
@@ -106,6 +106,7 @@ function judgeUnseenEdits({ tally }: Ledger, { declared, applied, step, thing }:
   ];
   const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
   if (dropped === undefined || step.change !== 'none' || hasCode(step, 'EDIT_NOT_SENT', 'EDIT_OPEN')) return;
+  if (undoesOpenEdit(applied, { declared, thing }, dropped)) return;
   const isRecorded = step.record !== null && [...applied.biography.writers].some((one) => one !== applied.stack);
   if (!isRecorded) throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
   tally.excuse('planned steps', 'a resource that stacks share');
@@ -150,6 +151,7 @@ export function judgeBystander({ tally }: Ledger, before: Command<Plan>, after: 
 }
 
 function changesWithTime(step: PlannedStep): boolean {
-  const isUnderWay = namesOpenIntent(step, 'may still be running') || hasCode(step, 'NOT_READY');
+  const isStarting = step.diagnostics.some(({ code, detail }) => code === 'NOT_READY' && !detail.includes('`until`'));
+  const isUnderWay = namesOpenIntent(step, 'may still be running') || isStarting;
   return step.change === 'blocked' || step.unknown.length > 0 || isUnderWay;
 }

@@ -58,7 +58,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/protect: false/, setting('protect', false)],
   [/Delete the resource[,.]|Mend it with the cloud's own tools/, deleteHandMade],
   [
-    /Keep the live value|undo this edit|Templates can't be edited/i,
+    /Keep the live value|declare the live value,|undo this edit|Templates can't be edited/i,
     (block) => keepLiveValues(block, (path) => block.error.detail.includes(path.replace(/\.id$/, ''))),
   ],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
@@ -85,6 +85,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   ],
   // The playbook is shared, and has got the live subnets of another stack's cluster.
   [/Correct the id, or the value beside it/, ({ resource }) => delete resource.edits['input.hosts']],
+  [/or plan with --prune\. This stack no longer declares/, (block) => pruneThere({ ...block, words: [block.stack] })],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
   [/stop managing it there/, forgetThere],
   [/give (?:this step|the step in (\S+)) a logical_id|Give the step another logical_id/i, giveLogicalId],
