@@ -38,7 +38,7 @@ import type { GuardSpec, Step } from './step.ts';
  * No member is optional, because a forgotten fact would read as "nothing is in the way". A provider that has none of a
  * sort says so, with null or an empty result.
  */
-export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue, FieldCatalogue {}
+export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue {}
 
 /**
  * Why a resource keeps a secret's older version: it reads the `latest` only when it starts, it names a `fixed` version,
@@ -163,7 +163,7 @@ export interface ActionCatalogue {
  * The part of a provider's catalogue that `ownership` uses. It works out a resource's identity, containers and
  * protection from the resource's fact alone.
  */
-export interface OwnershipCatalogue extends DangerCatalogue {
+export interface OwnershipCatalogue extends DangerCatalogue, FieldCatalogue {
   /** The URN of the step's resource. Null for a read step, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /** Translates a fact that another tool wrote: returns its URN and desired values in `infra`'s form. */

@@ -8,14 +8,14 @@ import type { InputEdit } from '../../core/changes/edits-since-apply.ts';
 import { reportFilter } from '../../core/secrets/report-filter.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import type { Declaration, PresentObservation } from '../../core/steps/action-spec.ts';
-import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type { OwnershipCatalogue } from '../../core/steps/catalogue.ts';
 import { type Keys, memberAt, withValue } from '../../core/value-paths.ts';
 import { holdsHidden, isHidden } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
 
 export interface ReadOfStep {
   readonly declaration: Declaration;
-  readonly catalogue: ProviderCatalogue;
+  readonly catalogue: OwnershipCatalogue;
   readonly live: PresentObservation;
 }
 

@@ -1,35 +1,54 @@
-// Closing an interrupted update's intent must not lose the doubt about its write-only values, so the claim remembers
-// their places. providers/kit/unconfirmed-values.ts sends them again.
+// An interrupted update may have set some of its values, and closing its intent must not lose them. The claim gets those
+// that a read shows, and the places of the write-only ones. providers/kit/unconfirmed-values.ts sends these again.
 
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { differingPlaces, type Keys } from '../../core/value-paths.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
+import { differingPlaces, isPosition, type Keys, memberAt, withValue } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
-import { jsonEquals } from '../../core/values/value.ts';
+import { type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { editsOf, overlap } from '../edits/find-edits.ts';
+import { ReadEvidence } from '../edits/read-evidence.ts';
+import type { Author } from './log-entries.ts';
 import { repeatedFact } from './repeated-claim.ts';
 
-export function unconfirmedFacts(
-  ownership: Ownership,
-  { intent }: OpenIntent,
-  places: readonly Keys[],
-): ProviderFact[] {
-  const { urn, stack, operation, provider_fact: intended } = intent;
-  const claim = operation === 'update' && places.length > 0 ? ownership.entryOf(urn, stack) : null;
-  if (claim?.stack !== stack) return [];
-  const earlier = (claim.memory?.unconfirmed ?? []).filter(({ keys }) => !places.some((one) => jsonEquals(one, keys)));
-  const memory = { ...claim.memory, unconfirmed: [...earlier, ...places.map((keys) => ({ keys }))] };
-  const ephemeral = claim.isEphemeral && { ephemeral: true };
-  return [{ ...repeatedFact(claim), execution_id: intended.execution_id, ...ephemeral, memory }];
+export function factsOfIncomplete({ item, ownership }: Author, open: OpenIntent, live: PresentObservation) {
+  const [catalogue, sent] = [ownership.catalogueOf(open.intent.urn), objectOf(open.intent.provider_fact.desired)];
+  const claim = updatedClaim(ownership, open);
+  if (claim === null || catalogue === undefined) return [];
+  const read = new ReadEvidence({ declaration: item.declaration, catalogue, live }, sent);
+  return factsWith(claim, open, live.unconfirmed ?? [], withArrivedValues(claim, sent, read));
 }
 
 /** No read says which values an abandoned update may have set. So for a resource with a secret, each edited one counts. */
 export function factsOfAbandoned(ownership: Ownership, open: OpenIntent): ProviderFact[] {
-  const { urn, stack, provider_fact: intended } = open.intent;
-  if (!holdsHidden(intended.desired)) return [];
-  return unconfirmedFacts(
-    ownership,
-    open,
-    differingPlaces(ownership.entryOf(urn, stack)?.lastDesired, intended.desired),
-  );
+  const [claim, sent] = [updatedClaim(ownership, open), open.intent.provider_fact.desired];
+  return claim !== null && holdsHidden(sent) ? factsWith(claim, open, differingPlaces(claim.lastDesired, sent)) : [];
+}
+
+function updatedClaim(ownership: Ownership, { intent: { urn, stack, operation } }: OpenIntent): Owned | null {
+  const claim = operation === 'update' ? ownership.entryOf(urn, stack) : null;
+  return claim?.stack === stack ? claim : null;
+}
+
+/** The last applied values, with each of `sent` that the read shows. A list counts as a whole. */
+function withArrivedValues(claim: Owned, sent: JsonObject, read: ReadEvidence): JsonObject {
+  const edits = editsOf(claim, sent);
+  const missing = edits.filter((edit) => !read.isReturned(edit.keys) || !read.shows(edit));
+  return edits.reduce((values, { keys }) => {
+    const place = keys.some(isPosition) ? keys.slice(0, keys.findIndex(isPosition)) : keys;
+    const value = memberAt(sent, place);
+    const hasArrived = value != null && !holdsHidden(value) && !missing.some((edit) => overlap(edit.keys, place));
+    return hasArrived ? withValue(values, place, value) : values;
+  }, objectOf(claim.lastDesired));
+}
+
+function factsWith(claim: Owned, { intent }: OpenIntent, places: readonly Keys[], desired = claim.lastDesired) {
+  if (places.length === 0 && jsonEquals(desired, claim.lastDesired)) return [];
+  const earlier = (claim.memory?.unconfirmed ?? []).filter(({ keys }) => !places.some((one) => jsonEquals(one, keys)));
+  const memory = { ...claim.memory, unconfirmed: [...earlier, ...places.map((keys) => ({ keys }))] };
+  const changes = { desired, ...(places.length > 0 && { memory }), ...(claim.isEphemeral && { ephemeral: true }) };
+  return [{ ...repeatedFact(claim), execution_id: intent.provider_fact.execution_id, ...changes }];
 }

@@ -12,7 +12,7 @@ import { sideEffectsOf } from '../facts/interrupted-updates.ts';
 import type { Author } from '../facts/log-entries.ts';
 import { withFormerSources } from '../facts/result-sources.ts';
 import { withRename } from '../facts/step-facts.ts';
-import { unconfirmedFacts } from '../facts/unconfirmed-values.ts';
+import { factsOfIncomplete } from '../facts/unconfirmed-values.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { Conclusion, Settlement, StepRun } from '../step-run.ts';
 import { type IntentEvidence, readAsSent } from './trace-operation.ts';
@@ -55,7 +55,7 @@ function whenNotApplied(inquiry: Inquiry): Conclusion {
   const isOthers = isMadeByOthers(logged, seen);
   const nothing = { verdict: 'not_applied', exists: isGone(seen) === false, isOthers, facts: [] } as const;
   if (logged.intent.operation === 'update' && seen.kind === 'present')
-    return { ...nothing, facts: unconfirmedFacts(inquiry.author.ownership, logged, seen.unconfirmed ?? []) };
+    return { ...nothing, facts: factsOfIncomplete(inquiry.author, logged, seen) };
   if (logged.intent.operation !== 'create' || seen.kind !== 'present' || seen.softDeleted) return nothing;
   // A fact would say that the part has its password.
   if (isFirstWriteOfPart(inquiry.author, logged, seen)) return nothing;

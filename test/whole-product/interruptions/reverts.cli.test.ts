@@ -284,15 +284,54 @@ test('after a killed create and an edit by hand, a label that has left the step 
   expect(drift.code, drift.printed).toBe(0);
 });
 
-test.each([
-  ['messageRetentionDuration', 'google.pubsub.topics', GOOGLE, 1],
-  ['description', 'yandex.vpc.network', YANDEX, 2],
-])('a removed %s is named after its killed update and an edit by hand', async (field, kind, defaults, writes) => {
-  const input = (at: number) => ({ name: 'main', labels: { tier: 'gold' }, ...(at > 0 && { [field]: `${at}000s` }) });
-  const scene = { defaults, steps: (at: number) => [step('it', kind, input(at))], sent: '' };
-  const { place } = await killed(scene, writes);
+function editLabelByHand(place: Workplace): void {
   const { google, yandex, ...rest } = place.moment();
   place.returnTo({ ...rest, ...JSON.parse(JSON.stringify({ google, yandex }).replaceAll('"gold"', '"silver"')) });
-  writeVersion(place, scene, 0);
-  expect((await plan(place)).printed).toMatch(new RegExp(`${field}(: The line)? left the playbook`));
+}
+
+describe.each([
+  ['messageRetentionDuration', ['1000s', '2000s'], 'google.pubsub.topics', GOOGLE, 1],
+  ['messageRetentionDuration', [undefined, '2000s'], 'google.pubsub.topics', GOOGLE, 1],
+  ['description', ['old', 'newer'], 'yandex.vpc.network', YANDEX, 2],
+  ['description', [undefined, 'newer'], 'yandex.vpc.network', YANDEX, 2],
+])('after a killed update of %s %j and an edit by hand, the value', (field, values, kind, defaults, writes) => {
+  const input = (at: number) => ({ name: 'main', labels: { tier: 'gold' }, [field]: values[at - 1] });
+  const scene = { defaults, steps: (at: number) => [step('it', kind, input(at))], sent: '' };
+
+  async function killedAndEdited(when: string): Promise<Workplace> {
+    const { place } = await killed(scene, writes);
+    editLabelByHand(place);
+    if (when === 'after recover') expect(await place.run('recover', 'playbook.yaml')).toMatchObject({ code: 0 });
+    return place;
+  }
+
+  test.each(['at once', 'after recover'])('is named when it is removed %s', async (when) => {
+    const place = await killedAndEdited(when);
+    writeVersion(place, scene, 0);
+    const named = new RegExp(`${field}((: The line)? left the playbook|: The cloud still has "${values[1]}")`);
+    expect((await plan(place)).printed).toMatch(named);
+  });
+
+  test('is no drift after recover, and the edit by hand is', async () => {
+    const place = await killedAndEdited('after recover');
+    const { printed } = await place.run('drift', 'playbook.yaml', '--strict');
+    expect(printed).toContain('silver');
+    expect(printed).not.toContain(values[1]);
+    await apply(place);
+    expect(await place.run('drift', 'playbook.yaml', '--strict')).toMatchObject({ code: 0 });
+  });
+});
+
+test('after recover, a value of a killed update that has replaced a default is no drift', async () => {
+  const input = { name: 'worker', topic: 'projects/acme-shop/topics/jobs', labels: { tier: 'gold' } };
+  const steps = (at: number) => [
+    step('jobs', 'google.pubsub.topics', { name: 'jobs' }),
+    step('it', 'google.pubsub.subscriptions', { ...input, ...(at > 1 && { ackDeadlineSeconds: 45 }) }),
+  ];
+  const { place } = await killed({ defaults: GOOGLE, steps, sent: '' });
+  editLabelByHand(place);
+  await place.run('recover', 'playbook.yaml');
+  const { printed } = await place.run('drift', 'playbook.yaml', '--strict');
+  expect(printed).toContain('silver');
+  expect(printed).not.toContain('ackDeadlineSeconds');
 });
