@@ -2,7 +2,6 @@ import type { ShowReport } from '../../core/documents/reports.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { objectOf } from '../../core/values/value.ts';
-import type { LogState } from '../../eventlog/event-log.ts';
 import { Ownership } from '../../ownership/identity/resource-index.ts';
 import { preferringStack, soleResource } from '../../ownership/identity/target-selection.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
@@ -12,26 +11,18 @@ import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { lendersOf, openForStepNames } from '../playbooks/optional-playbooks.ts';
 import { type Call, streamCounts } from '../run/call.ts';
-import { authorityAt, readTargetState } from '../run/log-target.ts';
+import { authorityAt, type Logged, readTargetState } from '../run/log-target.ts';
 import { claimsNamed, presentSteps, unknownResource } from '../run/named-resources.ts';
 import { hidingVariables } from '../run/secret-variables.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf, targetOf } from '../workspace/built-in-credentials.ts';
 import { withEphemeralStacks } from '../workspace/configuration.ts';
-import { type LoadedPlaybook, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 
 interface ShowOptions {
   /** A step or a URN. Without one, only the log is read. */
   readonly subject: string | undefined;
-}
-
-interface Logged {
-  readonly workspace: Workspace;
-  /** The playbooks of the command line. */
-  readonly given: LoadedPlaybook | null;
-  readonly target: string;
-  readonly state: LogState;
 }
 
 export async function show(call: Call, { subject }: ShowOptions): Promise<{ readonly report: ShowReport }> {

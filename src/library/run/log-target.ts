@@ -12,6 +12,12 @@ interface TargetState {
   readonly state: LogState;
 }
 
+export interface Logged extends TargetState {
+  readonly workspace: Workspace;
+  /** The playbooks of the command line. */
+  readonly given: LoadedPlaybook | null;
+}
+
 /**
  * Chooses the target of a command without a playbook, and reads its log state. `--endpoint` or `--emulator` wins, then
  * the log's only target, then the real cloud. Log rows alone never start the emulator for a command that `readsCloud`.

@@ -3,7 +3,6 @@ import type { AccessReport } from '../../../core/documents/access-report.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
-import type { LogState } from '../../../eventlog/event-log.ts';
 import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { findGrants } from '../../../verbs/watching/grants.ts';
 import { stackNotice } from '../../../verbs/watching/owned-report-parts.ts';
@@ -14,19 +13,11 @@ import { openPlaybook } from '../../playbooks/open.ts';
 import { lendersOf, orWarn } from '../../playbooks/optional-playbooks.ts';
 import { requireKnownStack } from '../../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../../run/call.ts';
-import { authorityAt, readTargetState } from '../../run/log-target.ts';
+import { authorityAt, type Logged, readTargetState } from '../../run/log-target.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withReaders } from '../../wiring/providers.ts';
 import { authorityOf } from '../../workspace/built-in-credentials.ts';
-import { type LoadedPlaybook, openWorkspace, type Workspace } from '../../workspace/workspace.ts';
-
-interface Logged {
-  readonly workspace: Workspace;
-  /** The playbooks of the command line. */
-  readonly given: LoadedPlaybook | null;
-  readonly target: string;
-  readonly state: LogState;
-}
+import { openWorkspace } from '../../workspace/workspace.ts';
 
 export async function whyMember(call: Call, member: string): Promise<AccessReport> {
   const { flags, listener } = call;
