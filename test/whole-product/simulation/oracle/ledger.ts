@@ -449,7 +449,7 @@ function meetsCreate({ predecessor }: Biography, thing: Thing, act: Exchange, al
 
 /** Only a refusal proves that a create has made nothing. A lost request, a 503 or a failed operation doesn't. */
 function isOpenEndedCreate({ by, isWrite, request, answer, before, after }: Exchange, { name, type }: Thing): boolean {
-  const method = type.startsWith('pubsub.') ? 'PUT ' : 'POST ';
+  const method = type.startsWith('pubsub.') && type !== 'pubsub.schemas' ? 'PUT ' : 'POST ';
   const isCreate = by === 'infra' && isWrite && request.startsWith(method) && request.includes(name);
   return isCreate && !/"code":\s*4\d\d/.test(answer) && changesBetween(before, after).length === 0;
 }
