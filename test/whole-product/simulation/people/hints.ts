@@ -150,8 +150,12 @@ async function applyWith(block: BlockedStep): Promise<void> {
   const plan = await terminal.plan(block, ...words);
   if (plan.document?.digest) await terminal.confirm(plan, block.calm);
   const known = [block.error, ...errorsOf(block.plan)].map(({ detail }) => detail);
-  for (const error of errorsOf(plan).filter(({ detail }) => !known.includes(detail)))
+  // Another step's violation refuses the whole run, so the team mends that and tries again.
+  const refusesRun = ({ code, address }: Diagnostic) => code === 'POLICY_VIOLATED' && address !== block.error.address;
+  const earlier = followed.size;
+  for (const error of errorsOf(plan).filter((one) => refusesRun(one) || !known.includes(one.detail)))
     await followHint({ ...block, plan, error }, followed);
+  if (followed.size > earlier && errorsOf(plan).some(refusesRun)) await applyWith(block);
 }
 
 /** A replacement that other resources block advises a successor. That costs the team most, so it comes last. */
