@@ -3,6 +3,7 @@ import { advice, type Hint, hintText, infra } from '../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, detailText, diagnostic, failure } from '../core/diagnostics.ts';
 import {
   type DraftedScope,
+  type ImportResult,
   type LeftOut,
   linkedInput,
   partialListLines,
@@ -45,18 +46,6 @@ export interface ImportRequest extends InventoryRequest {
   readonly short?: (ShortForm & { readonly catalogues: Catalogues }) | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
   readonly completeCommands?: (line: Hint) => string;
-}
-
-export interface ImportResult {
-  readonly provider: string;
-  readonly scope: string;
-  /** The playbook, as YAML. */
-  readonly text: string;
-  readonly steps: number;
-  readonly leftOut: readonly LeftOut[];
-  /** The kinds that were not looked for. */
-  readonly notSearched?: readonly string[];
-  readonly warnings: readonly Diagnostic[];
 }
 
 type Sections = PlaybookText['sections'];

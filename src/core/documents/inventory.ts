@@ -120,6 +120,18 @@ export interface StepDraft {
   readonly notes: readonly string[];
 }
 
+export interface ImportResult {
+  readonly provider: string;
+  readonly scope: string;
+  /** The playbook, as YAML. */
+  readonly text: string;
+  readonly steps: number;
+  readonly leftOut: readonly LeftOut[];
+  /** The kinds that were not looked for. */
+  readonly notSearched?: readonly string[];
+  readonly warnings: readonly Diagnostic[];
+}
+
 export interface LeftOut {
   readonly why: string;
   readonly what: readonly string[];

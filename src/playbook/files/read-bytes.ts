@@ -93,11 +93,3 @@ function specialKind(info: Stats): string {
   if (info.isFIFO()) return 'named pipe';
   return info.isSocket() ? 'socket' : 'device';
 }
-
-export function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
-}

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import type { ImportResult } from '../../../src/core/documents/inventory.ts';
 import type { ApplyReport, Plan } from '../../../src/core/documents/plan.ts';
 import type { Playbook } from '../../../src/core/steps/step.ts';
 import {
@@ -20,7 +21,7 @@ import type { GoogleClient } from '../../../src/providers/google/transport/clien
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';
 import type { InventoryProvider } from '../../../src/providers/lifecycle-provider.ts';
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
-import { type ImportResult, runImport } from '../../../src/verbs/import.ts';
+import { runImport } from '../../../src/verbs/import.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
 import { settingsOf } from '../../support/in-memory/house.ts';
 import { loadPlaybook, loadRequest } from '../../support/load-request.ts';

@@ -1,20 +1,11 @@
-import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
-import { type LeftOut, partialListLines } from '../../../core/documents/inventory.ts';
+import { shortList } from '../../../core/diagnostics.ts';
+import { type ImportResult, partialListLines } from '../../../core/documents/inventory.ts';
 import { aboutRemoval } from '../../../core/documents/terraform-import.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { count } from '../../text.ts';
 import { endingTexts } from '../ending.ts';
 
-export interface ImportReport {
-  readonly provider: string;
-  readonly scope: string;
-  /** The playbook, as YAML. */
-  readonly text: string;
-  readonly steps: number;
-  readonly leftOut: readonly LeftOut[];
-  /** The kinds that were not looked for. */
-  readonly notSearched?: readonly string[];
-  readonly warnings: readonly Diagnostic[];
+export interface ImportReport extends ImportResult {
   /** It has NoETL's syntax, and the playbooks beside it have not. */
   readonly advisesShort?: boolean;
   /** Lines about the values that a second environment must set, or would keep. */
