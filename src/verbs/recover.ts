@@ -280,6 +280,7 @@ async function rollBackInterrupted(recovering: Recovering, { open, unsure, inDou
   const writes = unresolved.filter(({ operation }) => operation !== 'delete');
   const ownership = recovering.ownership.withFacts([
     ...logged.map(({ fact }) => fact).filter(({ urn }) => !recovering.ownership.model.owned.has(urn)),
+    ...recovering.journal.facts,
     ...writes.map(({ provider_fact }) => ({ ...provider_fact, outcome: 'changed' as const })),
   ]);
   const containment = new Containment(ownership);

@@ -118,3 +118,25 @@ it.each([
   expect(document.rolled_back).toEqual([]);
   expect(document.unresolved.map(({ address }) => address)).toContain('role');
 });
+
+it('recover --rollback keeps the dependencies of a protected resource that it records as found', async () => {
+  const cloud = await openYcCloudInside();
+  const issuer = { issuer: 'https://ci.example.com', jwks_url: 'https://ci.example.com/jwks' };
+  const input = { service_account_dependency: 'robot', federation_dependency: 'forge', external_subject_id: 'main' };
+  declareWorkflow(cloud, [
+    ensure('robot', 'iam.service_account', {}),
+    ensure('forge', 'iam.federation', { ...issuer, audiences: ['shop'] }),
+    {
+      step: 'signin',
+      tool: { kind: 'provider', action: 'yandex.iam.federated_credential.ensure', input, protect: true },
+    },
+  ]);
+  await cloud.applied();
+  const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
+  const lastIntent = rows.findLastIndex((row) => row.includes('"provider.intent"'));
+  cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, lastIntent + 1).join('\n')}\n`);
+  const { code, document } = await cloud.recover('--rollback');
+  expect(document.resolved).toMatchObject([{ address: 'signin', hint: expect.stringContaining('recorded as found') }]);
+  expect([code, document.rolled_back]).toEqual([7, []]);
+  expect(document.unresolved.map(({ address }) => address).sort()).toEqual(['forge', 'robot']);
+}, 60_000);
