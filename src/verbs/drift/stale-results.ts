@@ -104,8 +104,9 @@ async function checkStep(
     const outdated = changed.filter(({ keys, written }) => !jsonEquals(memberAt(wanted, keys), written));
     if (wanted === undefined || outdated.length === 0) return [];
     const cause = outdated.find((use) => explainsChange(live, use, wanted));
-    // An adoption records live values, which never came from the result.
-    return [cause === undefined || subject.owned?.isAdoption ? unread : stale(cause)];
+    // The values of an adoption, or of another playbook's step, never came from this result.
+    const isForeign = subject.owned?.isAdoption || (subject.owned?.playbook ?? item.playbook) !== item.playbook;
+    return [cause === undefined || isForeign ? unread : stale(cause)];
   });
   return (await Promise.all(fields)).flat();
 }

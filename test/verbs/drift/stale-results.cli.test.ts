@@ -75,6 +75,19 @@ describe('drift', () => {
     expect((await stacks.cloud.json('drift --stack base')).summary.modified).toBe(2);
   });
 
+  it("takes no value that another playbook has applied for this one's changed result", async () => {
+    const { stacks, cloud, relabel } = await open();
+    const other = 'projects/acme-dev/topics/other';
+    await cloud.outOfBand('PUT', `/v1/${other}`, { labels: { ip: 'b1' } }, 'pubsub');
+    const source = { step: 'source', action: 'google.pubsub.topics.describe', input: { name: other } };
+    stacks.writeWorkflow([source, user(`at-${TAKEN}`)], {}, 'more.yaml');
+    const { summary, not_checked } = await cloud.json('drift more.yaml --stack base');
+    expect(summary.modified).toBe(0);
+    expect(not_checked).toContainEqual(expect.objectContaining({ reason: 'unread_results' }));
+    await relabel('source', { ip: 'a2' });
+    expect((await cloud.json('drift app.yaml --stack base')).summary.modified).toBe(2);
+  });
+
   it('finds a result that is gone', async () => {
     const { stacks, relabel } = await open();
     await relabel('source', {});
