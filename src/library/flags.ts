@@ -369,6 +369,15 @@ const EXCLUDES_STATES = reworded(
 );
 
 /** The flags that `drift` and `orphans` share. */
+const PLANNING_FLAGS = [
+  ...PLAYBOOK_FLAGS,
+  ...STACKS_FLAGS,
+  'prune',
+  NO_PRUNE,
+  'replaces',
+  'revert',
+  'preflight',
+] as const;
 const WATCH_FLAGS = [
   'who',
   'known',
@@ -389,31 +398,8 @@ const REPORT_FLAGS = [
 
 /** The flags of the methods that `openInfra` exposes. They become the options; a command adds those that choose a format. */
 export const METHOD_FLAGS = {
-  plan: [
-    ...PLAYBOOK_FLAGS,
-    ...STACKS_FLAGS,
-    'prune',
-    NO_PRUNE,
-    'replaces',
-    'revert',
-    'preflight',
-    'save',
-    'share',
-    'untrusted',
-    'record',
-    'replay',
-  ],
-  apply: [
-    'confirm',
-    ...PLAYBOOK_FLAGS,
-    ...STACKS_FLAGS,
-    'prune',
-    NO_PRUNE,
-    'replaces',
-    'revert',
-    'preflight',
-    'maxAgeMs',
-  ],
+  plan: [...PLANNING_FLAGS, 'save', 'share', 'untrusted', 'record', 'replay'],
+  apply: ['confirm', ...PLANNING_FLAGS, 'maxAgeMs'],
   adopt: [
     reworded('confirm', 'the digest of the reviewed adoption'),
     ...PLAYBOOK_FLAGS.filter((name) => name !== 'includeFound'),
