@@ -19,7 +19,11 @@ export function factsOfIncomplete({ item, ownership }: Author, open: OpenIntent,
   const claim = updatedClaim(ownership, open);
   if (claim === null || catalogue === undefined) return [];
   const read = new ReadEvidence({ declaration: item.declaration, catalogue, live }, sent);
-  return factsWith(claim, open, live.unconfirmed ?? [], withArrivedValues(claim, sent, read));
+  const arrived = withArrivedValues(claim, sent, read);
+  // New values beside the digest of the former ones would pass for adopted, and no update would renew the digest.
+  const digest = jsonEquals(arrived, claim.lastDesired) ? undefined : item.declaration.action.words?.digestLabel;
+  const places = [...(live.unconfirmed ?? []), ...(digest === undefined ? [] : [['labels', digest]])];
+  return factsWith(claim, open, places, arrived);
 }
 
 /** No read says which values an abandoned update may have set. So for a resource with a secret, each edited one counts. */

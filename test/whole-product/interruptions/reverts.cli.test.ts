@@ -335,3 +335,11 @@ test('after recover, a value of a killed update that has replaced a default is n
   expect(printed).toContain('silver');
   expect(printed).not.toContain('ackDeadlineSeconds');
 });
+
+test.each(['at once', 'after recover'])('an apply %s renews the digest that a killed update left', async (when) => {
+  const steps = (at: number) => [step('it', 'yandex.vpc.network', { name: 'main', description: `v${at}` })];
+  const { place } = await killed({ defaults: YANDEX, steps, sent: '' }, 2);
+  if (when === 'after recover') await place.run('recover', 'playbook.yaml');
+  expect(await apply(place)).toEqual([expect.stringContaining('infra-spec')]);
+  expect(await place.run('plan', 'playbook.yaml', '--detailed-exitcode')).toMatchObject({ code: 0 });
+});

@@ -201,7 +201,7 @@ function asAdopted(target: Compared, actual: JsonObject) {
   const { declaration, desired } = target;
   const recorded = objectOf(target.recorded);
   const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
-  if (!isOutdated || !hasBaseline(target)) return null;
+  if (!isOutdated || !hasBaseline(target) || target.history?.memory?.unconfirmed !== undefined) return null;
   const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
   // A step that declares an empty string, such as a description, may have no such field.
   const blanks = Object.keys(recorded).filter((key) => recorded[key] === '' && !(key in desired));
