@@ -368,7 +368,7 @@ const EXCLUDES_STATES = reworded(
   'leave out this resource, named as for --target, or the Terraform states with this path or pattern (repeatable)',
 );
 
-/** The flags that `drift` and `orphans` share. */
+/** The flags that `plan` and `apply` share. */
 const PLANNING_FLAGS = [
   ...PLAYBOOK_FLAGS,
   ...STACKS_FLAGS,
@@ -378,6 +378,8 @@ const PLANNING_FLAGS = [
   'revert',
   'preflight',
 ] as const;
+
+/** The flags that `drift` and `orphans` share. */
 const WATCH_FLAGS = [
   'who',
   'known',
