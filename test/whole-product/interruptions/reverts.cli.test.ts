@@ -308,8 +308,9 @@ describe.each([
   test.each(['at once', 'after recover'])('is named when it is removed %s', async (when) => {
     const place = await killedAndEdited(when);
     writeVersion(place, scene, 0);
-    const named = new RegExp(`${field}((: The line)? left the playbook|: The cloud still has "${values[1]}")`);
-    expect((await plan(place)).printed).toMatch(named);
+    const isOpenEdit = defaults === GOOGLE && values[0] === undefined && when === 'at once';
+    const words = isOpenEdit ? `: The cloud still has "${values[1]}"` : '(: The line)? left the playbook';
+    expect((await plan(place)).printed).toMatch(new RegExp(field + words));
   });
 
   test('is no drift after recover, and the edit by hand is', async () => {
