@@ -66,7 +66,10 @@ export function lastingObstacle(ledger: Ledger, run: Confirmed, declared: Declar
   if (declared.step['reconcile'] === 'report') return null;
   const label = declaredLabel(declared);
   const moments = run.exchanges.slice(0, end && run.exchanges.indexOf(end));
-  const states = [...new Set(moments.map(({ after }) => after))].flatMap((things) => thingsLabelled(things, label));
+  const worlds = [...new Set(moments.map(({ after }) => after))];
+  // A thing that the run renames has had another label.
+  const keys = new Set(worlds.flatMap((things) => thingsLabelled(things, label)).map(({ key }) => key));
+  const states = worlds.flatMap((things) => [...things.values()].filter(({ key }) => keys.has(key)));
   if (states.length > 0 && isOutdated(declared, states)) return 'outdated';
   const lastWrite = moments.findLastIndex((exchange) => writes(exchange, label));
   const obstacles = moments.slice(Math.max(0, lastWrite)).flatMap((moment) => {
