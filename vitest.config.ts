@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { changedFiles, removedPhrases } from './test/support/runner/changes.ts';
 import { constantExports } from './test/support/runner/constant-exports.ts';
 import { testsOfChanges, testsQuoting, withoutTests } from './test/support/runner/mirror.ts';
-import { WORKER_FLAGS } from './test/support/runner/node-flags.ts';
+import { FRUGAL_COLLECTOR } from './test/support/runner/node-flags.ts';
 import { isSeeded, partOf, TEST_FILES } from './test/support/runner/parts.ts';
 import { SlowFirst } from './test/support/runner/slow-first.ts';
 
@@ -30,18 +30,18 @@ export default defineConfig(({ mode }) => ({
     passWithNoTests: mode === 'changed',
     globalSetup: ['test/support/runner/run-folder.ts'],
     setupFiles: ['test/support/runner/each-file.ts', ...(mode === 'quick' ? ['test/support/runner/cpu-limit.ts'] : [])],
-    // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
+    // Node reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
     env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none', NODE_EXTRA_CA_CERTS: '' },
     sequence: { shuffle: true, sequencer: SlowFirst },
     testTimeout: 60_000,
     hookTimeout: 60_000,
     pool: 'forks',
-    execArgv: WORKER_FLAGS,
+    execArgv: FRUGAL_COLLECTOR,
     // A worker needs seconds to load and compile the source, so it serves the whole run.
     // Keep to one project: vitest ends a worker whenever the next file belongs to another one.
     isolate: false,
     // Transforming the source takes longer than running a few test files.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // Workers often wait for a process or a timer, so two cores need a third one.
     maxWorkers: 3,
     coverage: {

@@ -7,7 +7,6 @@ export CI=true METADATA_SERVER_DETECTION=none
 
 reports=$(mktemp -d)
 programs=$(mktemp -d)
-node24=$programs/node24/bin
 trap 'wait; rm -rf "$reports" "$programs"' EXIT
 
 # On a disk, each append to an event log waits for an fsync. But a container's /dev/shm forbids the tests' scripts.
@@ -33,7 +32,6 @@ install_stores() {
 # What every stage needs.
 install_project() {
   command -v openssl >/dev/null || apt_install openssl </dev/null
-  needed_stage 'Node 24' conda_install node24 nodejs=24.16.0
   needed_stage 'npm ci' npm ci --no-progress
   needed_stage "Yandex's SDK" npm run --silent yandex-sdk
 }
@@ -73,13 +71,9 @@ new_report() { mktemp "$reports/XXXXXX.json"; }
 # Runs an npm script of tests: tests <script> <arguments>.
 tests() { npm run "$1" -- "${@:2}" --no-color --reporter=dot --reporter=json --outputFile.json="$(new_report)"; }
 
-# Runs a command with Node 24, which computes faster. But conda-forge builds it without a snapshot, so each start of a
-# process costs four times as much.
-on_node24() { PATH="$node24:$PATH" "$@"; }
-
 in_memory() { TMPDIR=$memory_folder "$@"; }
 
-# Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
+# Node reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
 with_servers() { NODE_EXTRA_CA_CERTS='' PATH="$PATH:$programs/minio/bin:$programs/linters/bin" "$@"; }
 
 # Prints each stage's time, the slowest test files, and how many tests passed and failed. Fails if a stage or a test did.

@@ -16,13 +16,9 @@ concurrency:
 
 jobs:
   check:
-    name: Node ${{ matrix.node }}
+    name: demo, tests and linter
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -31,7 +27,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run demo
@@ -55,7 +51,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run test:full -- .cli.test.ts .full.test.ts --shard=${{ matrix.shard }}/${{ strategy.job-total }}

@@ -3,7 +3,7 @@
 
 import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import nodeModule from 'node:module';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -20,7 +20,7 @@ import { secondCopies } from './second-copies.mjs';
 import { thirdPartyLicences } from './third-party-licences.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const require = nodeModule.createRequire(import.meta.url);
+const require = createRequire(import.meta.url);
 const { values } = parseArgs({ options: { out: { type: 'string' }, 'if-stale': { type: 'boolean' } } });
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
 /** Takes the place of `dist` once it is complete. */
@@ -29,8 +29,8 @@ const readJson = (name) => JSON.parse(readFileSync(join(root, name), 'utf8'));
 const manifest = readJson('package.json');
 
 /**
- * The bundled packages must not obey these switches of the environment. After an upgrade that changes a count, read how
- * the package now uses the environment.
+ * The bundled packages must not obey these switches of the environment, or print on their own. After an upgrade that
+ * changes a count, read how the package now uses the text.
  */
 const replacements = replacing([
   // For every token, yaml looks up two debugging switches. That is slow, and they would print secrets.
@@ -38,9 +38,11 @@ const replacements = replacing([
   { inPackage: 'yaml', text: 'node_process.env.LOG_STREAM', by: 'false', times: 1 },
   // These two would print requests and tokens under DEBUG and GOOGLE_SDK_NODE_LOGGING, and they write to the environment.
   { inPackage: 'debug', text: 'process.env', by: 'Object({ })', times: 7 },
-  { inPackage: 'google-logging-utils', text: 'process.env', by: 'Object({ })', times: 4 },
+  { inPackage: 'google-logging-utils', text: 'process.env', by: 'Object({ })', times: 7 },
   // With DEBUG_AUTH, the probe of the metadata server prints its errors.
   { inPackage: 'gcp-metadata', text: 'process.env.DEBUG_AUTH', by: 'false', times: 1 },
+  // Each sign-in would warn that the credential file is not validated. credential-files.ts has validated it.
+  { inPackage: 'google-auth-library', text: 'console.warn', by: 'void', times: 6 },
   // AWS's warning is about its later versions, and the bundled version is pinned.
   {
     inPackage: '@aws-sdk/core',
@@ -214,7 +216,8 @@ async function write(input, output, plugins) {
     platform: 'node',
     preserveEntrySignatures: 'allow-extension',
     plugins: [...plugins, replacements.plugin, rawImports, viteImportGlobPlugin({ root })],
-    transform: { target: 'node20', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
+    // The oldest Node that bin/infra.js lets start.
+    transform: { target: 'node22', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
   });
   const { output: files } = await build.write({
     dir: next,
@@ -243,27 +246,24 @@ async function write(input, output, plugins) {
 
 /** The first command that loads a chunk decides which of its functions are cached. A failure only costs speed. */
 function warmCodeCache() {
-  const preload =
-    nodeModule.enableCompileCache === undefined ? ['--require', join(root, 'scripts/build/record-code-cache.cjs')] : [];
   const cwd = mkdtempSync(join(tmpdir(), 'infra-build-'));
   // The builder's own log, configuration and cache stay out of reach.
   const options = { cwd, env: { PATH: process.env.PATH, HOME: cwd }, encoding: 'utf8' };
-  const infra = (flags, ...command) =>
-    spawnSync(process.execPath, [...flags, join(dist, 'entry.cjs'), ...command], options).stdout;
+  const infra = (...command) => spawnSync(process.execPath, [join(dist, 'entry.cjs'), ...command], options).stdout;
   const playbook = join(root, 'scripts/build/warm-up.yaml');
   const emulated = [playbook, '--emulator', '--set', 'action=apply'];
-  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/build/warm-up-policies'));
-  const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra([], 'plan', ...emulated)) ?? [];
-  infra(preload, 'apply', ...emulated, '--confirm', digest);
-  infra(preload, 'drift', '--emulator');
-  infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
-  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
-  infra(preload, 'validate', playbook);
-  infra(preload, 'history', '--emulator');
-  infra(preload, 'explain', 'BUG');
+  infra('plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/build/warm-up-policies'));
+  const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra('plan', ...emulated)) ?? [];
+  infra('apply', ...emulated, '--confirm', digest);
+  infra('drift', '--emulator');
+  infra('plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
+  infra('plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
+  infra('validate', playbook);
+  infra('history', '--emulator');
+  infra('explain', 'BUG');
   const startYc = `require(process.argv[1]).main({ stateFile: 'yc.json' })`;
   const listing = ['vpc', 'network', 'list', '--folder-id', 'warm-up', '--format', 'json'];
   writeFileSync(join(cwd, 'yc.json'), JSON.stringify({ format: 1, folders: { 'warm-up': {} } }));
-  spawnSync(process.execPath, [...preload, '--eval', startYc, join(dist, 'fake-yc.cjs'), ...listing], options);
+  spawnSync(process.execPath, ['--eval', startYc, join(dist, 'fake-yc.cjs'), ...listing], options);
   rmSync(cwd, { recursive: true, force: true });
 }

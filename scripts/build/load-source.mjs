@@ -8,8 +8,8 @@ import { rawImports } from './raw-imports.mjs';
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
- * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node 20 does not read
- * TypeScript. `besides` has further files for the bundle's folder, by name. `alias` maps an import to another file.
+ * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node does not know
+ * `?raw` and `import.meta.glob`. `besides` has further files for the bundle's folder, by name. `alias` maps an import to another file.
  * `plugins` are further plugins of the bundler.
  */
 export async function loadSource(text, checkout = root, besides = {}, alias = {}, plugins = []) {

@@ -1,5 +1,5 @@
 // Fetches the generated code of Yandex's SDK, which some tests read as text. As a dependency it would bring its own
-// dependencies into every `npm ci`, and a warning on Node 20.
+// dependencies into every `npm ci`.
 import { createHash } from 'node:crypto';
 import {
   existsSync,

@@ -1,12 +1,13 @@
 // The entry point. Keep its imports few: loading modules takes most of a short command's time.
 import { writeSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import { VERSION } from '../library/version.ts';
-import { setUpCodeCache } from './host/code-cache.ts';
 
 if (process.argv.length === 3 && process.argv[2] === '--version') {
   printVersion();
 } else {
-  setUpCodeCache(__dirname);
+  // The cache sits beside the code, so the same permissions protect both.
+  enableCompileCache(`${__dirname}/cache`);
   void import('./main.ts').then(({ main }) => main());
 }
 

@@ -1,9 +1,9 @@
 // The entry of dist/fake-yc.cjs. A plan starts the fake `yc` dozens of times, and compiling it takes longer than a command.
-import { setUpCodeCache } from './host/code-cache.ts';
+import { enableCompileCache } from 'node:module';
 
 /** Called by the executable that `installFakeYc` writes. */
 export async function main(options: { readonly stateFile: string }): Promise<void> {
-  setUpCodeCache(__dirname);
+  enableCompileCache(`${__dirname}/cache`);
   const program = await import('../emulator/yc/main.ts');
   await program.main(options);
 }

@@ -1,5 +1,5 @@
 /**
- * Returns a signal that aborts when either signal does. It avoids `AbortSignal.any`, because Node 20 may garbage-collect
+ * Returns a signal that aborts when either signal does. It avoids `AbortSignal.any`, because Node may garbage-collect
  * a timeout signal that only it refers to.
  */
 export function firstOf(one: AbortSignal, other: AbortSignal): AbortSignal {

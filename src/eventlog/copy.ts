@@ -75,7 +75,7 @@ function bytesBetween({ file }: Source, start: number, end: number): Buffer {
 
 /** Cuts at line ends. A longer row makes a longer chunk. Between two chunks, signals and timers get a turn. */
 async function* chunksOf(source: Source, from: number): AsyncGenerator<Buffer> {
-  for (let start = from, length = SEGMENT_BYTES; start < source.size; ) {
+  for (let start = from, length = SEGMENT_BYTES; start < source.size;) {
     const end = Math.min(start + length, source.size);
     const bytes = bytesBetween(source, start, end);
     const whole = bytes.lastIndexOf('\n') + 1;

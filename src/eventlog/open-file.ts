@@ -49,7 +49,7 @@ export class OpenFile {
   }
 
   write(bytes: Uint8Array): void {
-    for (let written = 0; written < bytes.length; ) written += writeSync(this.#descriptor, bytes, written);
+    for (let written = 0; written < bytes.length;) written += writeSync(this.#descriptor, bytes, written);
   }
 
   truncate(size: number): void {

@@ -94,6 +94,8 @@ export class HttpClient {
     const proxy = proxyFor(target, this.#proxy);
     return new Agent({
       connections: this.#limits.connections,
+      // With HTTP/2, one lost connection would make many writes uncertain.
+      allowH2: false,
       headersTimeout: 0,
       bodyTimeout: 0,
       connect:

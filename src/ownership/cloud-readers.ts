@@ -8,8 +8,7 @@ import type { CloudProvider, ProviderRequest, ReadSession } from '../providers/l
 import type { Target } from '../providers/read-records.ts';
 
 export type OpenedReader =
-  | { readonly kind: 'open'; readonly provider: CloudProvider }
-  | { readonly kind: 'unusable'; readonly why: Diagnostic };
+  { readonly kind: 'open'; readonly provider: CloudProvider } | { readonly kind: 'unusable'; readonly why: Diagnostic };
 
 /** Opens providers that can read a cloud but not write to it. */
 export interface ReaderPool {

@@ -106,14 +106,14 @@ export class Judge implements Policies {
   }
 
   judge(subject: PolicySubject): readonly PolicyFinding[] {
-    for (const judging = this.#judging(subject); ; ) {
+    for (const judging = this.#judging(subject); ;) {
       const { done, value } = judging.next();
       if (done === true) return value;
     }
   }
 
   async judgeInTurns(subject: PolicySubject): Promise<readonly PolicyFinding[]> {
-    for (const judging = this.#judging(subject); ; ) {
+    for (const judging = this.#judging(subject); ;) {
       while (this.#isTurnDue) await this.#nextTurn();
       const { done, value } = judging.next();
       if (done === true) return value;

@@ -115,9 +115,7 @@ export interface Dependency {
 }
 
 export type Resolution =
-  | { readonly kind: 'resolved'; readonly desired: ValueObject }
-  | { readonly kind: 'failed'; readonly why: Diagnostic };
+  { readonly kind: 'resolved'; readonly desired: ValueObject } | { readonly kind: 'failed'; readonly why: Diagnostic };
 
 export type ReadResult =
-  | { readonly kind: 'done'; readonly resource: Json }
-  | { readonly kind: 'failed'; readonly why: Diagnostic };
+  { readonly kind: 'done'; readonly resource: Json } | { readonly kind: 'failed'; readonly why: Diagnostic };

@@ -139,8 +139,7 @@ export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources' | 'id
 
 /** Where to search: in a named scope, or in the projects or folders that hold these resources, and in further `homes`. */
 export type SearchPlace =
-  | { readonly scope: string }
-  | { readonly around: readonly Identified[]; readonly homes?: readonly string[] };
+  { readonly scope: string } | { readonly around: readonly Identified[]; readonly homes?: readonly string[] };
 
 export interface GrantsQuery {
   /** These resources are checked, with the resources of the grants among them, and their projects or Yandex folders. */

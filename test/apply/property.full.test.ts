@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hasChanges } from '../../src/core/documents/plan.ts';
 import type { Playbook } from '../../src/core/steps/step.ts';
@@ -94,7 +94,7 @@ function place(house: House, name: string, live: Live): void {
 
 test('plan, apply, plan: nothing is left to do', async () => {
   await fc.assert(
-    fc.asyncProperty(site, fc.integer({ min: 1, max: 4 }), async (parts, parallelism) => {
+    fc.property(site, fc.integer({ min: 1, max: 4 }), async (parts, parallelism) => {
       const { house, playbook } = build(parts);
       const report = await house.applied(playbook, { settings: { parallelism } });
       expect(report.summary).toMatchObject({ failed: 0, blocked: 0, refused: 0, uncertain: 0, pending: 0, skipped: 0 });
@@ -109,7 +109,7 @@ test('plan, apply, plan: nothing is left to do', async () => {
 
 test('step order in the file changes neither the plan nor the outcome', async () => {
   await fc.assert(
-    fc.asyncProperty(site, async (parts) => {
+    fc.property(site, async (parts) => {
       const [one, two] = [build(parts), build(parts)];
       const reversed = { ...two.playbook, steps: [...two.playbook.steps].reverse() };
       const plan = await one.house.plan(one.playbook);
@@ -150,7 +150,7 @@ async function deathsOf(parts: readonly Part[]): Promise<readonly Death[]> {
 
 test('killed at any append or write, an apply resumes under its digest without duplicates or losses', async () => {
   await fc.assert(
-    fc.asyncProperty(site, async (parts) => {
+    fc.property(site, async (parts) => {
       for (const death of await deathsOf(parts)) {
         const broken = build(parts);
         const { house, playbook } = broken;
@@ -173,7 +173,7 @@ test('killed at any append or write, an apply resumes under its digest without d
 
 test('killed at any append or write and killed again at any other, a third run converges', async () => {
   await fc.assert(
-    fc.asyncProperty(site, fc.nat(), fc.nat(), async (parts, first, second) => {
+    fc.property(site, fc.nat(), fc.nat(), async (parts, first, second) => {
       const deaths = await deathsOf(parts);
       if (deaths.length === 0) return;
       const broken = build(parts);
@@ -213,7 +213,7 @@ function meddle(house: House, { index, what }: Meddling): void {
 
 test('any change between review and apply either leaves the plan intact or is refused with a diff before any write', async () => {
   await fc.assert(
-    fc.asyncProperty(site, fc.array(meddling, { maxLength: 3 }), async (parts, meddlings) => {
+    fc.property(site, fc.array(meddling, { maxLength: 3 }), async (parts, meddlings) => {
       const { house, playbook } = build(parts);
       const confirm = digestOf(await house.plan(playbook));
       for (const each of meddlings) meddle(house, each);
@@ -233,7 +233,7 @@ test('any change between review and apply either leaves the plan intact or is re
 
 test('a concurrent change to a managed field is never overwritten', async () => {
   await fc.assert(
-    fc.asyncProperty(site, fc.nat(7), async (parts, index) => {
+    fc.property(site, fc.nat(7), async (parts, index) => {
       const { house, playbook } = build(parts);
       const name = `p${index}`;
       const confirm = digestOf(await house.plan(playbook));
@@ -264,7 +264,7 @@ async function doomed(parts: readonly Part[]): Promise<Site & { readonly confirm
 
 test('killed at any append or write, a destroy resumes under its digest and keeps the retained resources', async () => {
   await fc.assert(
-    fc.asyncProperty(site, async (parts) => {
+    fc.property(site, async (parts) => {
       const whole = await doomed(parts);
       const deaths = deathsIn(await killed(whole, whole.confirm, null, DESTROY));
       const left = [whole.house.cloud.boxes.size, whole.house.cloud.shelves.size];

@@ -55,10 +55,10 @@ test('the lock file names no registry', () => {
   expect(locked.filter(([, { resolved }]) => resolved !== undefined)).toEqual([]);
 });
 
-test.each(['20.19.0', '24.0.0'])('npm ci has no package to warn of on Node %s', (node) => {
+test('npm ci has no package to warn of', () => {
   const warned = locked.filter(([path, { deprecated, engines, hasInstallScript }]) => {
     const isUndecided = hasInstallScript && !(path.replace(/.*node_modules\//, '') in manifest.allowScripts);
-    return isUndecided || deprecated !== undefined || !satisfies(node, engines?.node ?? '*');
+    return isUndecided || deprecated !== undefined || !satisfies('26.0.0', engines?.node ?? '*');
   });
   expect(warned.map(([path]) => path)).toEqual([]);
 });

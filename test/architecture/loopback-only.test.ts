@@ -89,10 +89,11 @@ beforeAll(async () => {
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-  const argv = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=json'];
+  const argv = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=json', '--outputFile=report.json'];
   const run = await execa(process.execPath, argv, { cwd, reject: false });
   exitCode = run.exitCode;
-  for (const { name, status, message, assertionResults } of JSON.parse(run.stdout).testResults) {
+  const { testResults } = JSON.parse(readFileSync(join(cwd, 'report.json'), 'utf8'));
+  for (const { name, status, message, assertionResults } of testResults) {
     outcomes.set(name.split('/').at(-1), { status, message });
     for (const one of assertionResults) outcomes.set(one.title, { ...one, message: one.failureMessages.join() });
   }

@@ -19,8 +19,8 @@ test.each([
   expect({ error, status, stdout }).toEqual({ error: undefined, status: 0, stdout: '' });
 });
 
-test("GitHub runs the README's two commands, the linter and the tests of the promises, on Node 20 to 26", () => {
-  const { strategy, steps } = parse(read(WORKFLOW)).jobs.check;
+test("GitHub runs the README's two commands, the linter and the tests of the promises", () => {
+  const { steps } = parse(read(WORKFLOW)).jobs.check;
   const ofReadme = [...read('README.md').matchAll(/^npm ci && (npm (?:run demo|test))\b/gm)].map(([, line]) => line);
   expect(steps.flatMap(({ run }: { run?: string }) => run ?? [])).toEqual([
     'npm ci',
@@ -28,7 +28,7 @@ test("GitHub runs the README's two commands, the linter and the tests of the pro
     'npm run lint',
     `npx vitest run ${PROMISES.join(' ')}`,
   ]);
-  expect([ofReadme.length, strategy.matrix.node]).toEqual([2, [20, 22, 24, 26]]);
+  expect(ofReadme).toHaveLength(2);
   // vitest accepts a filter that matches no file, as long as another one matches.
   expect(PROMISES.filter((start) => !TEST_FILES.some((file) => file.startsWith(start)))).toEqual([]);
 });

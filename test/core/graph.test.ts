@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { closureOf, compareText, type Edges, junctionsIn, topologicalOrder } from '../../src/core/graph.ts';
 
@@ -12,8 +12,8 @@ const acyclic: fc.Arbitrary<Edges> = fc
       new Map(needs.map((list, index) => [`n${index}`, index === 0 ? [] : list.map((need) => `n${need % index}`)])),
   );
 
-test('every node comes once, after its dependencies', () => {
-  fc.assert(
+test('every node comes once, after its dependencies', async () => {
+  await fc.assert(
     fc.property(acyclic, (edges) => {
       const result = topologicalOrder(edges);
       const order = result.kind === 'ordered' ? result.order : [];
@@ -24,8 +24,8 @@ test('every node comes once, after its dependencies', () => {
   );
 });
 
-test('the order does not depend on the order in which the graph was written', () => {
-  fc.assert(
+test('the order does not depend on the order in which the graph was written', async () => {
+  await fc.assert(
     fc.property(acyclic, (edges) => {
       const turned = new Map([...edges].reverse().map(([node, needs]) => [node, [...needs].reverse()]));
       expect(topologicalOrder(turned)).toEqual(topologicalOrder(edges));
@@ -33,8 +33,8 @@ test('the order does not depend on the order in which the graph was written', ()
   );
 });
 
-test('a junction gives the same order as the edges that it stands for', () => {
-  fc.assert(
+test('a junction gives the same order as the edges that it stands for', async () => {
+  await fc.assert(
     fc.property(acyclic, (edges) => {
       const joined = new Map<string, string[]>([...edges.keys()].map((node) => [node, []]));
       const junctionOf = junctionsIn(joined);
@@ -77,8 +77,8 @@ test('limits the number of reported cycles', () => {
   expect(result.kind === 'cycles' ? result.cycles.length : 0).toBe(20);
 });
 
-test('finds any cycle, and each of its edges is a real dependency', () => {
-  fc.assert(
+test('finds any cycle, and each of its edges is a real dependency', async () => {
+  await fc.assert(
     fc.property(acyclic, fc.nat(), fc.nat(), (edges, one, other) => {
       const [low = 0, high = 0] = [one % edges.size, other % edges.size].sort((a, b) => a - b);
       const closed = new Map(edges);

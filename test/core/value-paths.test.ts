@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../src/core/secrets/secret.ts';
 import {
@@ -61,8 +61,8 @@ describe('a path through elements whose names have dots and brackets', () => {
       .map((parts) => parts.join(''))
       .join('.');
 
-  it('is taken apart as it was built', () => {
-    fc.assert(
+  it('is taken apart as it was built', async () => {
+    await fc.assert(
       fc.property(routes, (route) => {
         const path = pathOf(route);
         const elements = route.flatMap(({ field, name }, at) => {
@@ -78,8 +78,8 @@ describe('a path through elements whose names have dots and brackets', () => {
     );
   });
 
-  it('is at or below another only if it starts with all its parts', () => {
-    fc.assert(
+  it('is at or below another only if it starts with all its parts', async () => {
+    await fc.assert(
       fc.property(routes, routes, routes, (shared, one, other) => {
         const route = [...shared, ...one];
         for (const outer of [shared, route, other, [...shared, ...other]]) {
@@ -93,8 +93,8 @@ describe('a path through elements whose names have dots and brackets', () => {
     );
   });
 
-  it('leads, in its dotted form, to the value whose place it is', () => {
-    fc.assert(
+  it('leads, in its dotted form, to the value whose place it is', async () => {
+    await fc.assert(
       fc.property(routes, (route) => {
         const root = route.reduceRight<Json>(
           (inner, { field, name }) => ({ [field]: name === null ? inner : [{ name, value: inner }] }),

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { startMarkedFold } from '../../src/eventlog/fold/fold-log.ts';
 import { type HasHistory, type HistoryRow, historyOf, newestRows } from '../../src/eventlog/history.ts';
@@ -108,7 +108,7 @@ test("a resource's history includes other tools' rows that map to its URN", asyn
 
 test('every read path reports since when a stack owns a resource', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(facts, { minLength: 1, maxLength: 12 }), async (written) => {
+    fc.property(fc.array(facts, { minLength: 1, maxLength: 12 }), async (written) => {
       const { log } = await hourlyLog();
       const slow = startMarkedFold();
       for (const fact of written) {

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { createServer as createTlsServer } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { HttpClient, type HttpRequest, type Limits } from '../../src/http/client.ts';
 import { startLimitWhen } from '../support/time-limits.ts';
@@ -76,4 +77,18 @@ test.each([
   const abort = new AbortController();
   const { send } = await serving(() => abort.abort(new DOMException('', name)));
   expect(await send({ signal: abort.signal })).toEqual({ kind: 'lost', trouble: { kind: 'interrupted', text: why } });
+});
+
+test('only HTTP/1.1 is offered', async () => {
+  const offered: string[] = [];
+  const server = createTlsServer({ ALPNCallback: ({ protocols }) => void offered.push(...protocols) });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const client = new HttpClient({}, null);
+  onTestFinished(async () => {
+    await client.close();
+    server.close();
+  });
+  const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+  await client.send({ url, method: 'GET', headers: {}, body: null });
+  expect(offered).toEqual(['http/1.1']);
 });

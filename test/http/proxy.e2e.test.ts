@@ -108,3 +108,8 @@ it('a proxy that refuses is asked once, and its password is not printed', async 
   expect(stdout + stderr).not.toMatch(/p(@|%40)ssword/);
   expect(tunnels).toHaveLength(1);
 });
+
+it("Google's library adds no warning of its own to a sign-in", async () => {
+  const { doctor } = await behindProxy();
+  expect((await doctor(`person --impersonate ${ROBOT}`)).stderr).toBe('');
+});

@@ -1,4 +1,4 @@
-import { default as fc } from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
 import { claimsOn, foldFacts } from '../../src/core/log/fold.ts';
@@ -112,7 +112,7 @@ function folded(facts: readonly ProviderFact[]) {
 
 test('only the last claimant deletes a resource, and only if a stack made or adopted it', async () => {
   const lives = fc.array(fc.tuple(VERB, STACK, STACK), { minLength: 6, maxLength: 14 });
-  const property = fc.asyncProperty(lives, async (moves) => {
+  const property = fc.property(lives, async (moves) => {
     const [house, expected] = [new HouseOfStacks(), new Expected()];
     for (const move of [...moves, ...['a', 'b', 'c'].map((stack) => ['destroy', stack, stack] as const)]) {
       await play(house, expected, move);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TemplateError } from '../../src/playbook/template/expression.ts';
 import { parseExpression } from '../../src/playbook/template/parser.ts';
@@ -58,7 +58,7 @@ describe('any text', () => {
       put: fc.array(fc.constantFrom(...SNIPPETS), { maxLength: 3 }),
     });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom(...TEXTS),
         fc.array(edit, { minLength: 1, maxLength: 4 }),
         async (original, edits) => {
@@ -77,7 +77,7 @@ describe('any text', () => {
     );
   });
 
-  it('in an expression is an expression or a TemplateError', () => {
+  it('in an expression is an expression or a TemplateError', async () => {
     const token = fc.constantFrom(
       'a',
       '.b',
@@ -122,7 +122,7 @@ describe('any text', () => {
       '\\',
       'loop',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(token, { maxLength: 12 }), fc.constantFrom('', ' '), (tokens, glue) => {
         try {
           expect(parseExpression(tokens.join(glue)).kind).toBeTypeOf('string');

@@ -1,5 +1,5 @@
 // Strings that YAML or a template could take for something else.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const awkwardText = fc.oneof(
   fc.string({ unit: 'binary' }),

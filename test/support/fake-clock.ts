@@ -1,3 +1,4 @@
+import { createHook } from 'node:async_hooks';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
 import { vi } from 'vitest';
@@ -50,6 +51,13 @@ export class FakeClock {
     'undici:request:trailers': (message: unknown) => this.#endRequest(message),
     'undici:request:error': (message: unknown) => this.#endRequest(message),
   });
+  /** Node does not list a `readFile` or a `writeFile` among its active resources. */
+  readonly #fileJobs = new Set<number>();
+  readonly #fileHook = createHook({
+    init: (id, type) => void (type === 'FSREQCALLBACK' && this.#fileJobs.add(id)),
+    after: (id) => void this.#fileJobs.delete(id),
+    trackPromises: false,
+  }).enable();
 
   readonly now = (): number => this.#now;
 
@@ -81,6 +89,8 @@ export class FakeClock {
   }
 
   close(): void {
+    this.#fileHook.disable();
+    this.#fileJobs.clear();
     for (const [name, listener] of this.#channels) unsubscribe(name, listener);
     for (const sleeper of this.#sleepers) sleeper.wake();
   }
@@ -126,7 +136,7 @@ export class FakeClock {
       if (quiet === 1) await this.#untilImported();
       await this.#untilAnswered();
       await (busy > SPINS ? pause(1) : nextTurn());
-      [quiet, busy] = this.#awaitsAnswer() || accessesFiles() ? [0, busy + 1] : [quiet + 1, 0];
+      [quiet, busy] = this.#awaitsAnswer() || this.#accessesFiles() ? [0, busy + 1] : [quiet + 1, 0];
     }
   }
 
@@ -146,10 +156,10 @@ export class FakeClock {
   #awaitsAnswer(): boolean {
     return this.#requests.size > [...this.#sleepers].filter(({ holdsRequest }) => holdsRequest).length;
   }
-}
 
-function accessesFiles(): boolean {
-  return process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind));
+  #accessesFiles(): boolean {
+    return this.#fileJobs.size > 0 || process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind));
+  }
 }
 
 function requestOf(message: unknown): unknown {

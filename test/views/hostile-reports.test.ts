@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { HistoryEntry, OwnedReport } from '../../src/core/documents/reports.ts';
@@ -157,8 +157,8 @@ describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
     expect(whyUnprintable(render(name))).toBeNull();
   });
 
-  test('never prints a raw control character or a CI runner command', () => {
-    fc.assert(
+  test('never prints a raw control character or a CI runner command', async () => {
+    await fc.assert(
       fc.property(anyName, (name) => {
         expect(whyUnprintable(render(name))).toBeNull();
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import { renderDiagnostics, renderRefusal } from '../../src/views/human/diagnostics.ts';
@@ -48,8 +48,8 @@ describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
     expect(whyUnprintable(render(name))).toBeNull();
   });
 
-  test('never prints a raw control character or a CI runner command', () => {
-    fc.assert(
+  test('never prints a raw control character or a CI runner command', async () => {
+    await fc.assert(
       fc.property(anyName, (name) => {
         expect(whyUnprintable(render(name))).toBeNull();
       }),
@@ -75,8 +75,8 @@ describe('a name with a line break', () => {
   });
 });
 
-test('escaping never alters what a JSON reader gets', () => {
-  fc.assert(
+test('escaping never alters what a JSON reader gets', async () => {
+  await fc.assert(
     fc.property(anyName, (name) => {
       const document = planDocument(hostilePlan(name));
       expect(JSON.parse(renderJson(document))).toEqual(JSON.parse(JSON.stringify(document)));

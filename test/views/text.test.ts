@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advice, infra } from '../../src/core/command-hints.ts';
 import { paragraph } from '../../src/views/human/wrap-lines.ts';
@@ -26,8 +26,8 @@ describe('escapeText', () => {
     expect(escapeText(text)).toBe(expected);
   });
 
-  test('is idempotent', () => {
-    fc.assert(
+  test('is idempotent', async () => {
+    await fc.assert(
       fc.property(anyName, (text) => {
         expect(escapeText(escapeText(text))).toBe(escapeText(text));
       }),
@@ -57,8 +57,8 @@ describe('width', () => {
     expect(displayWidth(text)).toBe(width);
   });
 
-  test('truncate keeps within the width, whatever the text', () => {
-    fc.assert(
+  test('truncate keeps within the width, whatever the text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.integer({ min: 1, max: 20 }), (text, width) => {
         expect(displayWidth(truncate(escapeText(text), width))).toBeLessThanOrEqual(width);
       }),

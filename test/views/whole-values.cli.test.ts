@@ -1,7 +1,7 @@
 // A report prints each value as it is sent, however much of it looks like the report's own words.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Format, formatsOf } from '../../src/cli/formats.ts';
 import { ACCOUNT_ID, type Cloud, ORG, openCloudInside, stepAt } from '../support/cloud/google.ts';
@@ -45,12 +45,12 @@ const READERS: Readonly<Record<Format, (printed: string) => string>> = {
 };
 
 /** Each value starts with a mark of its own, by which the test finds every copy of it. */
-function valuesFrom(pieces: readonly string[], seed: number, round: string): readonly string[] {
+async function valuesFrom(pieces: readonly string[], seed: number, round: string): Promise<readonly string[]> {
   const separator = fc.constantFrom(' ', '=', ', ', ': ', ' → ', '. ');
   const parts = fc
     .shuffledSubarray([...pieces], { minLength: pieces.length })
     .chain((all) => fc.tuple(...all.map((piece) => separator.map((before) => before + piece))));
-  const shapes = fc.sample(fc.tuple(parts, fc.boolean()), { seed, numRuns: SINKS - 1 });
+  const shapes = await fc.sample(fc.tuple(parts, fc.boolean()), { seed, numRuns: SINKS - 1 });
   return shapes.map(([words, isInBrackets], at) => {
     const text = `${round}${at}zq${words.join('')}`;
     // Such a value is printed without quotes.
@@ -59,9 +59,9 @@ function valuesFrom(pieces: readonly string[], seed: number, round: string): rea
 }
 
 /** One word that only ends in an id. */
-function wordFrom(ids: readonly string[], seed: number, round: string): readonly string[] {
+async function wordFrom(ids: readonly string[], seed: number, round: string): Promise<readonly string[]> {
   const word = fc.tuple(fc.constantFrom(...'-:/@='), fc.constantFrom(...ids));
-  return fc.sample(word, { seed, numRuns: 1 }).map((parts) => `${round}wzq${parts.join('')}`);
+  return (await fc.sample(word, { seed, numRuns: 1 })).map((parts) => `${round}wzq${parts.join('')}`);
 }
 
 /** The copies of the value that differ from it, or have a title. */
@@ -117,12 +117,14 @@ test.each(Array.from({ length: casesOf(10) }, (_, at) => at + 1))(
       'held: a',
       'a → b',
     ];
-    const [first = [], second = [], third = []] = ['a', 'b', 'c'].map((round, at) => [
-      ...valuesFrom(pieces, seed * 3 + at, round),
-      ...wordFrom([folder, project], seed * 3 + at, round),
-    ]);
+    const [first = [], second = [], third = []] = await Promise.all(
+      ['a', 'b', 'c'].map(async (round, at) => [
+        ...(await valuesFrom(pieces, seed * 3 + at, round)),
+        ...(await wordFrom([folder, project], seed * 3 + at, round)),
+      ]),
+    );
     // A drawing has only a resource's name, and room for four lines.
-    const [title = ''] = valuesFrom([folder, `infra forget ${urn}`, 'a → b'], seed, 'd');
+    const [title = ''] = await valuesFrom([folder, `infra forget ${urn}`, 'a → b'], seed, 'd');
     const all = [...first, ...second, ...third, title];
     const declare = (values: readonly string[], more: (value: string) => object) =>
       cloud.declare([

@@ -1,8 +1,10 @@
 import { subscribe } from 'node:diagnostics_channel';
 import { setFlagsFromString } from 'node:v8';
 
-/** V8's own value, by Node's major version. Other versions are left alone: V8 prints an error for a flag that it lacks. */
-const USUAL_BUDGETS: Readonly<Record<string, number>> = { 20: 1_800_000, 22: 13_000_000, 24: 13_000_000 };
+/** V8 prints an error for a flag that it lacks, so other versions of Node are left alone. */
+const KNOWN_NODE = /^2[246]\./;
+/** V8's own value. */
+const USUAL_BUDGET = 13_000_000;
 const LARGE_BUDGET = 2_000_000_000;
 
 /**
@@ -11,9 +13,8 @@ const LARGE_BUDGET = 2_000_000_000;
  * flag is then set back, because V8 rejects every code cache while a flag differs.
  */
 export function deferOptimisingHttpParser(): void {
-  const usual = USUAL_BUDGETS[process.versions.node.split('.')[0] ?? ''];
-  if (usual === undefined) return;
+  if (!KNOWN_NODE.test(process.versions.node)) return;
   const setBudget = (budget: number) => setFlagsFromString(`--wasm-tiering-budget=${budget}`);
   subscribe('undici:client:beforeConnect', () => setBudget(LARGE_BUDGET));
-  subscribe('undici:client:connected', () => setBudget(usual));
+  subscribe('undici:client:connected', () => setBudget(USUAL_BUDGET));
 }

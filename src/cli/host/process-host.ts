@@ -114,7 +114,7 @@ function closeDevices(): void {
 /** The bytes of a large report, all at once, would be the peak of the run's memory. */
 function writeText(fd: number, text: string): void {
   const piece = Buffer.allocUnsafe(Math.min(3 * text.length, PIECE_BYTES));
-  for (let rest = text; rest !== ''; ) {
+  for (let rest = text; rest !== '';) {
     const { read, written } = ENCODER.encodeInto(rest.slice(0, PIECE_BYTES + 1), piece);
     writeAll(fd, piece.subarray(0, written));
     rest = rest.slice(read);
@@ -122,7 +122,7 @@ function writeText(fd: number, text: string): void {
 }
 
 function writeAll(fd: number, bytes: Buffer): void {
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     try {
       written += writeSync(fd, bytes, written);
     } catch (error) {

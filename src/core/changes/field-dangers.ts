@@ -4,13 +4,7 @@ import type { Json } from '../values/value.ts';
  * The kinds of danger that a field can have. The names must not change: JSON output, SARIF and policies rely on them.
  */
 export type FieldDangerKind =
-  | 'data-loss'
-  | 'public-access'
-  | 'stopped-workload'
-  | 'protection-off'
-  | 'data-expiry'
-  | 'role-gained'
-  | 'role-lost';
+  'data-loss' | 'public-access' | 'stopped-workload' | 'protection-off' | 'data-expiry' | 'role-gained' | 'role-lost';
 
 /** A danger in words, with the parts that a short report needs. They are not yet escaped for output. */
 export interface DangerWords {

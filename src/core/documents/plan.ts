@@ -52,13 +52,7 @@ export type PlanVerb = Plan['command'];
 
 /** The keys of a step's JSON that are made from other members, or from richer ones. */
 type DerivedStepKeys =
-  | keyof FieldDetails
-  | 'would_call'
-  | 'diagnostics'
-  | 'dangers'
-  | 'danger_details'
-  | 'import'
-  | 'price';
+  keyof FieldDetails | 'would_call' | 'diagnostics' | 'dangers' | 'danger_details' | 'import' | 'price';
 
 export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepKeys>, FieldDetails, Priced {
   readonly would_call: readonly PlannedRequest['call'][];

@@ -3,10 +3,7 @@ import type { CommonKeys } from './common-keys.ts';
 
 /** The shape of a step's result: a scalar (`value`), anything (`any`), an object with known keys, or a list. */
 export type ResultShape =
-  | 'value'
-  | 'any'
-  | { readonly keys: Readonly<Record<string, ResultShape>> }
-  | { readonly items: ResultShape };
+  'value' | 'any' | { readonly keys: Readonly<Record<string, ResultShape>> } | { readonly items: ResultShape };
 
 /** The point at which a reference's path stops matching the shape of a result. */
 export interface Misfit {

@@ -34,7 +34,7 @@ export async function main({ stateFile }: { readonly stateFile: string }): Promi
 
 /** Bypasses Node's streams, whose setup takes longer than a command. */
 function writeAll(descriptor: number, bytes: Buffer): void {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     try {
       at += writeSync(descriptor, bytes, at);
     } catch (error) {

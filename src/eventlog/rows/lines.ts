@@ -99,7 +99,7 @@ export async function eachChunk(
   onChunk: (chunk: Buffer, position: number) => void,
 ): Promise<void> {
   const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, size - from));
-  for (let position = from; position < size; ) {
+  for (let position = from; position < size;) {
     if (position > from) await nextTurn();
     const chunk = handle.readInto(buffer.subarray(0, size - position), position);
     if (chunk.length === 0) return;

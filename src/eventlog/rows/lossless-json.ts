@@ -49,7 +49,7 @@ function wellFormed(_key: string, value: LosslessJson): LosslessJson {
 function markLongIntegers(text: string): string | null {
   let marked = '';
   let copied = 0;
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const quote = text.indexOf('"', start);
     const end = quote === -1 ? text.length : quote;
     const numbers = end - start < SHORTEST ? [] : text.slice(start, end).matchAll(NUMBERS);

@@ -66,7 +66,7 @@ export class SegmentReader {
     const { head, kept } = await this.load();
     const [oldestKept = head.segment + 1] = kept.keys();
     let next = head.links[0];
-    for (let last = head.segment; last > 0; ) {
+    for (let last = head.segment; last > 0;) {
       const isKept = last >= oldestKept;
       const first = isKept ? oldestKept : Math.max(1, last - BATCH + 1);
       const batch = await this.#batch(first, last);
@@ -171,7 +171,7 @@ export class SegmentReader {
   }
 
   async *#segments(first: number, last: number): AsyncGenerator<Buffer> {
-    for (let number = first; number <= last; ) {
+    for (let number = first; number <= last;) {
       for (const bytes of await this.#getMany(number, Math.min(BATCH, last - number + 1))) {
         if (bytes === null) throw brokenLog(`${this.#store.url} has a gap: ${segmentName(number)} is missing.`);
         yield bytes;

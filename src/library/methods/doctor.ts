@@ -38,7 +38,8 @@ export async function doctor(call: Call, { nodeVersion }: { readonly nodeVersion
   return { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
 }
 
-const OLDEST_NODE = 20;
+/** As in bin/infra.js. */
+const OLDEST_NODE = 22;
 
 function checkNode(node: string): DoctorCheck {
   return Number.parseInt(node, 10) >= OLDEST_NODE

@@ -17,16 +17,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 type LogVerb = 'log show' | 'log verify' | 'log owned' | 'log copy' | 'history' | 'why' | 'forget' | 'unlock';
 type CloudVerb = 'show' | 'drift' | 'orphans' | 'recover' | 'doctor' | 'inventory' | 'import';
 export type VerbName =
-  | PlanVerb
-  | 'validate'
-  | 'exec'
-  | 'console'
-  | 'graph'
-  | 'init'
-  | 'ci'
-  | 'output'
-  | LogVerb
-  | CloudVerb;
+  PlanVerb | 'validate' | 'exec' | 'console' | 'graph' | 'init' | 'ci' | 'output' | LogVerb | CloudVerb;
 
 /** One run of a command, before any playbook or log is opened. It shares nothing with other calls. */
 export interface Call extends Caller {

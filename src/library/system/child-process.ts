@@ -100,12 +100,12 @@ function watch(child: Child, pid: number, options: Options, timeoutMs: number): 
     const onAbort = () => stop('aborted');
     later(timeoutMs, () => stop('timeout'));
     signal?.addEventListener('abort', onAbort, { once: true });
-    child.once('exit', (code) => {
+    child.nodeChildProcess.once('exit', (code) => {
       exit = { code, at: Date.now() };
       if (stoppedBy !== null) killGroup(pid, 'SIGKILL');
       drain(0);
     });
-    child.once('close', finish);
+    child.nodeChildProcess.once('close', finish);
     // It may have been aborted while the child was being started.
     if (signal?.aborted === true) onAbort();
 

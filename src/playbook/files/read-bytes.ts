@@ -42,7 +42,7 @@ export async function readBytes(path: string, shownAs: string, room?: Buffer): P
 function readInto(room: Buffer, path: string): Buffer | null {
   const descriptor = openSync(path, 'r');
   try {
-    for (let length = 0; length < room.length; ) {
+    for (let length = 0; length < room.length;) {
       const more = readSync(descriptor, room, length, room.length - length, length);
       if (more === 0) return room.subarray(0, length);
       length += more;

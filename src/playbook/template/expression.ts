@@ -27,8 +27,7 @@ export interface FilterArguments {
 
 /** What a template got wrong, for the search for a hint: an expression that does not parse, or a path to nothing. */
 export type Mistake =
-  | { readonly expression: string }
-  | { readonly name: string; readonly path: readonly (string | number)[] };
+  { readonly expression: string } | { readonly name: string; readonly path: readonly (string | number)[] };
 
 /** The renderer catches this and reports it at the template's position. */
 export class TemplateError extends Error {

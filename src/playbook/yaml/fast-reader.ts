@@ -1,8 +1,8 @@
 // Reads the YAML that most files are written in, with js-yaml's parser. It reports nothing: a file with an error, an
 // anchor, a tag or a rare form is left to the full reader, whose trees this one must match to the last offset.
 
-// The `browser` entry has the same parser, compiled without object spread. Node 20 gives each result of
-// `{ ...defaults, key }` a hidden class of its own, so that the main entry is three times slower after a few slices.
+// The `browser` entry has the same parser, compiled without object spread. V8 may give each result of
+// `{ ...defaults, key }` a hidden class of its own, which slows the main entry after a few slices.
 import {
   COLLECTION_STYLE,
   EVENT_ID,

@@ -66,7 +66,7 @@ function firstEntry(text: string): FirstEntry | null {
 
 /** The list ends before the first line that has no indent and is none of its entries. */
 function endOfList(text: string, { start, indent }: FirstEntry): number {
-  for (let from = start; ; ) {
+  for (let from = start; ;) {
     const lineBreak = search(text, UNINDENTED_LINE, from);
     if (lineBreak === null) return text.length;
     from = lineBreak.index + 1;

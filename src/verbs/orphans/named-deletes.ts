@@ -93,7 +93,7 @@ async function sortOut(uses: UnmanagedUses, rules: NamedRules, named: readonly U
   const needed: Unowned[] = [];
   let going = named;
   // A resource that stays keeps what it uses, so the rules run until they keep nothing more.
-  for (let reasons = rules.ofEach(named); ; ) {
+  for (let reasons = rules.ofEach(named); ;) {
     for (const [one, why] of reasons) kept.set(one, why);
     going = going.filter((one) => !kept.has(one));
     const senders = sendersOf(uses, going, orphans);

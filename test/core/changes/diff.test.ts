@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   computeDrift,
@@ -20,8 +20,8 @@ const objects = fc
   .dictionary(fc.constantFrom('id', 'name', 'parent', 'labels', 'kind'), fc.jsonValue({ maxDepth: 2 }))
   .map((value) => JSON.parse(JSON.stringify(value)) as JsonObject);
 
-test('equal values have no diff, whatever extra fields are live', () => {
-  fc.assert(
+test('equal values have no diff, whatever extra fields are live', async () => {
+  await fc.assert(
     fc.property(objects, fc.jsonValue(), (desired, other) => {
       const stranger = JSON.parse(JSON.stringify({ other })) as JsonObject;
       expect(diffFields(desired, { ...desired, ...stranger }, rules)).toEqual({});
@@ -29,8 +29,8 @@ test('equal values have no diff, whatever extra fields are live', () => {
   );
 });
 
-test('a diff has only desired fields, and shows both sides', () => {
-  fc.assert(
+test('a diff has only desired fields, and shows both sides', async () => {
+  await fc.assert(
     fc.property(objects, objects, (desired, actual) => {
       for (const [field, { desired: wanted }] of Object.entries(diffFields(desired, actual, rules))) {
         expect(field).not.toBe('id');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CHANGES, OUTCOMES } from '../../../src/core/documents/enums.ts';
 import {
@@ -92,11 +92,11 @@ test('a fact to record is pending, but not a write', () => {
   expect(hasChanges(planOf())).toBe(false);
 });
 
-test('a summary counts every step once', () => {
+test('a summary counts every step once', async () => {
   const steps = fc.array(
     fc.tuple(fc.constantFrom(...CHANGES), fc.constantFrom(null, 'dry_run')).map(([change, held]) => step(change, held)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (list) => {
       const counts = summarize(list);
       expect(Object.values(counts).reduce((sum, count) => sum + count, 0)).toBe(list.length);

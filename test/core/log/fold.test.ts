@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type ProviderFact, UNSCOPED } from '../../../src/core/log/facts.ts';
 import {
@@ -61,8 +61,8 @@ test.each(['deleted', 'absent'] as const)(
   },
 );
 
-test('a planned fact never changes what is owned', () => {
-  fc.assert(
+test('a planned fact never changes what is owned', async () => {
+  await fc.assert(
     fc.property(fc.array(facts()), fc.array(facts()), (before, after) => {
       const planned = before.map((item) => ({ ...item, outcome: 'planned' as const, protect: true }));
       expect(foldFacts([...before, ...planned, ...after])).toEqual(foldFacts([...before, ...after]));
@@ -70,8 +70,8 @@ test('a planned fact never changes what is owned', () => {
   );
 });
 
-test("the fold depends only on the order of each resource's own facts", () => {
-  fc.assert(
+test("the fold depends only on the order of each resource's own facts", async () => {
+  await fc.assert(
     fc.property(fc.array(facts().map(({ renamed_from: _, ...item }): ProviderFact => item)), (list) => {
       // Sorting is stable: each resource's facts keep their order.
       expect(foldFacts(list.toSorted((a, b) => a.urn.localeCompare(b.urn)))).toEqual(foldFacts(list));
@@ -79,16 +79,16 @@ test("the fold depends only on the order of each resource's own facts", () => {
   );
 });
 
-test('a fact that comes twice in a row counts once', () => {
-  fc.assert(
+test('a fact that comes twice in a row counts once', async () => {
+  await fc.assert(
     fc.property(facts(), (item) => {
       expect(foldFacts([item, item])).toEqual(foldFacts([item]));
     }),
   );
 });
 
-test('a fact that does not alter the fold leaves it as it was', () => {
-  fc.assert(
+test('a fact that does not alter the fold leaves it as it was', async () => {
+  await fc.assert(
     fc.property(fc.array(facts()), facts(), (list, next) => {
       const model = foldFacts(list);
       if (next.outcome === 'planned' || altersFold(model, next)) return;

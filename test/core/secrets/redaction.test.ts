@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSensitiveKey, redact } from '../../../src/core/secrets/redaction.ts';
 import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
@@ -29,7 +29,7 @@ test.each(WORDS)('a key with %s in it, in any case, names a secret', (word) => {
   }
 });
 
-test('no secret survives, wherever its key stands, and nothing else is lost', () => {
+test('no secret survives, wherever its key stands, and nothing else is lost', async () => {
   const secrets = fc.record({ client_secret: fc.constant('S3CRET'), Token: fc.constant(['S3CRET']) });
   const values = fc.letrec<{ value: Json }>((tie) => ({
     value: fc.oneof(
@@ -40,7 +40,7 @@ test('no secret survives, wherever its key stands, and nothing else is lost', ()
       fc.dictionary(fc.constantFrom('a', 'parent', 'name'), tie('value')),
     ),
   })).value;
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       const text = JSON.stringify(redact(value));
       expect(text).not.toContain('S3CRET');

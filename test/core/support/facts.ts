@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
 
 export function fact(name: string, fields: Partial<ProviderFact> = {}): ProviderFact {

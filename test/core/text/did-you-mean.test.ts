@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { didYouMean, editDistance, nearest } from '../../../src/core/text/did-you-mean.ts';
 
@@ -13,9 +13,9 @@ test.each([
   expect(editDistance(a, b)).toBe(distance);
 });
 
-test('distance is symmetric, and 0 only for equal names', () => {
+test('distance is symmetric, and 0 only for equal names', async () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, (a, b) => {
       expect(editDistance(a, b)).toBe(editDistance(b, a));
       expect(editDistance(a, b) === 0).toBe(a === b);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { containsText, countCuts, splitAtMost } from '../../../src/core/text/search.ts';
 
@@ -7,8 +7,8 @@ const textOf = (minLength: number, maxLength: number) =>
     .array(fc.constantFrom('a', 'b', 'a'.repeat(130), 'ab'.repeat(70)), { minLength, maxLength })
     .map((parts) => parts.join(''));
 
-it("finds short and long parts where JavaScript's own search does", () => {
-  fc.assert(
+it("finds short and long parts where JavaScript's own search does", async () => {
+  await fc.assert(
     fc.property(textOf(1, 4), fc.array(textOf(0, 3), { maxLength: 5 }), (part, between) => {
       const text = between.join(part);
       expect(splitAtMost(text, part)).toEqual(text.split(part));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalJson, isJsonObject, jsonEquals, sha256Hex } from '../../../src/core/values/value.ts';
 
@@ -24,8 +24,8 @@ test('the examples of RFC 8785', () => {
   );
 });
 
-test('canonical JSON round-trips, and depends only on the value', () => {
-  fc.assert(
+test('canonical JSON round-trips, and depends only on the value', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const plain = JSON.parse(JSON.stringify(value)) as unknown;
       const text = canonicalJson(plain);

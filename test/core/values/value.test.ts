@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   DeferredTemplate,
@@ -27,8 +27,8 @@ function templateOf(text: string): DeferredTemplate {
   return new DeferredTemplate({ text, fingerprint: '0123456789', required: [] }, never);
 }
 
-test('plain JSON is known, displays as itself and resolves to itself', () => {
-  fc.assert(
+test('plain JSON is known, displays as itself and resolves to itself', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (json) => {
       const value = JSON.parse(JSON.stringify(json)) as Value;
       expect(isKnown(value)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '../../support/soak.ts';
 import { ACCOUNT, ORG, PEOPLED, startEmulator } from './support.ts';
@@ -86,7 +86,7 @@ const request = fc.record({
 it('refuses nonsense without an internal error', { timeout: 60_000 }, async () => {
   const client = await startEmulator({ seed: PEOPLED });
   await fc.assert(
-    fc.asyncProperty(request, async ({ method, path, query, body }) => {
+    fc.property(request, async ({ method, path, query, body }) => {
       const response = await fetch(`${client.emulator.url}${path}?${new URLSearchParams(query)}`, {
         method,
         headers: { authorization: 'Bearer t' },

@@ -1,5 +1,5 @@
 import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RowBody } from '../../../src/eventlog/event-log.ts';
 import { casesOf } from '../../support/soak.ts';
@@ -21,7 +21,7 @@ const rows: fc.Arbitrary<RowBody> = fc.oneof(
 
 test('a read from a checkpoint matches a read from the start', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.array(rows, { minLength: 1, maxLength: 6 }), { minLength: 1, maxLength: 5 }),
       async (runs) => {
         const { log, cold } = await freshCase();

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { detectStackConflicts } from '../../../src/core/log/fold.ts';
@@ -16,7 +16,7 @@ const conflictsOf = (marks: Parameters<typeof detectStackConflicts>[0] | undefin
 
 test('finds conflicts between stacks with or without a checkpoint', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.array(facts, { minLength: 1, maxLength: 6 }), { minLength: 1, maxLength: 3 }),
       async (runs) => {
         const folder = await temporaryFolder();

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { baselineAsCreated, claimsOn, foldFacts, type OwnershipModel, wasCreated } from '../../../src/core/log/fold.ts';
@@ -38,8 +38,8 @@ function byClaimants(model: OwnershipModel) {
   return { ...plain({ ...model, tombstones: new Map(ended) }), owned: Object.fromEntries(owned) };
 }
 
-test('logs without timestamps fold like their concatenation', () => {
-  fc.assert(
+test('logs without timestamps fold like their concatenation', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.array(facts, { maxLength: 6 }), { minLength: 1, maxLength: 3 }), (logs) => {
       const together = byClaimants(combineModels(logs.map((log) => folded(log.map((fact) => [fact, null])))).model);
       const inOne = byClaimants(foldFacts(logs.flat()));

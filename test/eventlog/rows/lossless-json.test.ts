@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'lossless-json';
 import { expect, test } from 'vitest';
 import { type LosslessJson, parseLossless, toJson } from '../../../src/eventlog/rows/lossless-json.ts';
@@ -15,8 +15,8 @@ function slowly(text: string): LosslessJson {
   return parse(text, null, { parseNumber, onDuplicateKey: ({ newValue }) => newValue }) as LosslessJson;
 }
 
-test('matches JSON.parse except for long integers', () => {
-  fc.assert(fc.property(fc.json(), (text) => void expect(toJson(parseLossless(text))).toEqual(JSON.parse(text))));
+test('matches JSON.parse except for long integers', async () => {
+  await fc.assert(fc.property(fc.json(), (text) => void expect(toJson(parseLossless(text))).toEqual(JSON.parse(text))));
   expect(toJson(parseLossless(`[9007199254740993,9007199254740992,${'9'.repeat(400)}]`))).toEqual([
     '9007199254740993',
     2 ** 53,
@@ -70,8 +70,8 @@ const { value: values } = fc.letrec<{ value: string; list: string; map: string }
     .map(([space, items]) => `{${items.map(([key, item]) => `${key}${space}:${space}${item}`).join(',')}}`),
 }));
 
-test('agrees with a character-by-character parser', () => {
-  fc.assert(
+test('agrees with a character-by-character parser', async () => {
+  await fc.assert(
     fc.property(values, (text) => void expect(parseLossless(text)).toEqual(slowly(text))),
     { numRuns: casesOf(2000) },
   );

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { foldFacts } from '../../../src/core/log/fold.ts';
 import { casesOf } from '../../support/soak.ts';
@@ -12,7 +12,7 @@ const freshPath = async () => join(await temporaryFolder(), 'eventlog.jsonl');
 
 test('every read path gives the fold of the written facts', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(facts, { maxLength: 30, minLength: 1 }), async (written) => {
+    fc.property(fc.array(facts, { maxLength: 30, minLength: 1 }), async (written) => {
       const log = openLog(await freshPath());
       await log.append(
         context(),

@@ -15,7 +15,7 @@ export interface Child {
   readonly ended: Promise<unknown>;
 }
 
-/** Bundles the child's program into `folder`; Node 20 runs no TypeScript. */
+/** Bundles the child's program into `folder`. */
 export async function bundleChild(folder: string): Promise<string> {
   const file = join(folder, 'child.mjs');
   const bundle = await rolldown({

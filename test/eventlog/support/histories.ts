@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import type { OwnershipModel } from '../../../src/core/log/fold.ts';
 import { DIGEST, factOf } from './facts.ts';

@@ -19,15 +19,13 @@ it("names the source's functions, files and lines in the stack trace of the buil
   expect(code).toBe(1);
   const [, line] = /at sha256Hex \(src\/core\/values\/value\.ts:(\d+):\d+\)/.exec(stderr) ?? [];
   expect(readFileSync(join(ROOT, 'src/core/values/value.ts'), 'utf8').split('\n')[Number(line) - 1], stderr).toContain(
-    'createHash',
+    "hash('sha256'",
   );
   expect(stderr).not.toMatch(/(main|workflow)\.cjs/);
 });
 
-it("keeps the builder's folder out of the build's code, maps and code cache", async () => {
+it("keeps the builder's folder out of the build's code and maps", async () => {
   const dist = dirname(await builtCli());
-  const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    /\.(cjs|map|bin)$/.test(name),
-  );
+  const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(cjs|map)$/.test(name));
   expect(files.filter((name) => readFileSync(join(dist, name)).includes(join(ROOT, 'dist')))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 // The ways of deleting meet the same random stack, and must leave the same resources, except where a waiver says so.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/cloud/google.ts';
 import { confirmed } from '../../support/cloud/ownership.ts';
@@ -188,7 +188,7 @@ it('destroy, --prune and a clean-up leave the same resources', { timeout: 600_00
     const untouchable = stack.filter(({ protect, stays }) => protect === true || stays).map(({ name }) => name);
     expect(pruned).toEqual(expect.arrayContaining(untouchable.flatMap((name) => [name, ...containersOf(name)])));
   };
-  await fc.assert(fc.asyncProperty(stacks, agree), RUNS);
+  await fc.assert(fc.property(stacks, agree), RUNS);
 });
 
 it('a delete step and a replacement keep what nobody waives', { timeout: 600_000 }, async () => {
@@ -215,7 +215,7 @@ it('a delete step and a replacement keep what nobody waives', { timeout: 600_000
     }
     await cloud.close();
   };
-  await fc.assert(fc.asyncProperty(stacks, agree), RUNS);
+  await fc.assert(fc.property(stacks, agree), RUNS);
 });
 
 // Only Yandex Cloud has rollbacks. The network is never protected, because a rollback waives a container's protection.
@@ -245,5 +245,5 @@ it('a rollback, destroy and --prune leave the same Yandex resources', { timeout:
       prune: left,
     });
   };
-  await fc.assert(fc.asyncProperty(protections, agree), { numRuns: 2 + casesOf(20), seed: 46, endOnFailure: true });
+  await fc.assert(fc.property(protections, agree), { numRuns: 2 + casesOf(20), seed: 46, endOnFailure: true });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { Json, JsonObject } from '../../../src/core/values/value.ts';
@@ -59,10 +59,10 @@ it('leaves a list alone that the provider reports in another form', () => {
   expect(inputEdits({ rules: [{ port: 80 }] }, { path: 'rules', desired, actual })).toBeNull();
 });
 
-it('makes any list of texts read as any other, in every style', () => {
+it('makes any list of texts read as any other, in every style', async () => {
   const list = fc.array(fc.oneof(fc.constantFrom('a', 'b', 'no', '1.0'), fc.string()), { maxLength: 5 });
   const style = fc.record({ collectionStyle: fc.constantFrom('any', 'flow'), indentSeq: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(list, list, style, fc.constantFrom('\n', '\r\n'), (declared, live, options, lineEnd) => {
       const input: JsonObject = { first: 1, list: declared, last: 2 };
       const text = stringify(input, options).replaceAll('\n', lineEnd);
@@ -74,9 +74,9 @@ it('makes any list of texts read as any other, in every style', () => {
   );
 });
 
-it('edits a list that starts its file', () => {
+it('edits a list that starts its file', async () => {
   const list = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(list, list, fc.constantFrom('\n', '\r\n'), (declared, live, lineEnd) => {
       const textOf = (items: readonly string[]) => items.map((item) => `- ${item}${lineEnd}`).join('');
       const tree = readYaml(textOf(declared), 'a.yaml', new Findings());
@@ -90,9 +90,9 @@ it('edits a list that starts its file', () => {
   );
 });
 
-it('keeps any JSON file JSON', () => {
+it('keeps any JSON file JSON', async () => {
   const list = fc.array(fc.oneof(fc.constantFrom('a', 'no'), fc.string({ unit: 'binary' })), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(list, list, fc.constantFrom('', '  ', '\t'), (declared, live, indent) => {
       const others = { first: [[declared], { '"[': '\\' }], last: 2 };
       const text = JSON.stringify({ first: others.first, list: declared, last: 2 }, null, indent);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { unknownOf } from '../../../src/core/values/value.ts';
 import { writePlaybook } from '../../../src/playbook/syntax/write-playbook.ts';
@@ -9,7 +9,7 @@ const ACTION = 'google.cloudresourcemanager.projects.ensure';
 
 it('any text round-trips through the written playbook', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(awkwardText, { minLength: 1, maxLength: 8 }),
       fc.array(awkwardText, { maxLength: 4 }),
       async (texts, comment) => {
@@ -44,7 +44,7 @@ it('any text round-trips through the short form, wherever it stands', async () =
     prose.map((words) => words.join(' ')),
   );
   await fc.assert(
-    fc.asyncProperty(any, any, any, async (a, b, c) => {
+    fc.property(any, any, any, async (a, b, c) => {
       const input = { list: [a, b], nested: [{ a, b: { c } }], map: { [`k${c.slice(0, 20)}`]: b }, last: c };
       const step = (name: string) => ({ comment: [], step: name, tool: { action: 'google.run.jobs.ensure', input } });
       const sections = ['a', 'b'].map((name) => ({ comment: [], steps: [step(name)] }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parsePath } from '../../../src/playbook/template/expression.ts';
 import { parseExpression } from '../../../src/playbook/template/parser.ts';
@@ -11,8 +11,8 @@ const path = fc
   .map(([before, names, after]) => `${before}${names.join('.')}${after}`);
 
 describe('a plain path', () => {
-  it('is parsed alike by the fast path and the full grammar, unless the fast path declines it', () => {
-    fc.assert(
+  it('is parsed alike by the fast path and the full grammar, unless the fast path declines it', async () => {
+    await fc.assert(
       fc.property(path, (text) => {
         const short = parsePath(text);
         if (short !== null) expect(parseExpression(text)).toEqual(short);
@@ -21,8 +21,8 @@ describe('a plain path', () => {
     );
   });
 
-  it('is all that the fast path accepts, and the full grammar agrees with it', () => {
-    fc.assert(
+  it('is all that the fast path accepts, and the full grammar agrees with it', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ maxLength: 12, unit: fc.constantFrom('a', 'b', '.', '1', ' ', '_', '[', '|', '(', "'", '-') }),
         (text) => {

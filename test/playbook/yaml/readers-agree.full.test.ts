@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
@@ -43,9 +43,9 @@ function checkJson(text: string): boolean {
 }
 
 /** Fails also if the reader took so few of the texts that the check shows nothing. */
-function holdsFor(texts: fc.Arbitrary<string>, check: (text: string) => boolean, leastShare: number): void {
+async function holdsFor(texts: fc.Arbitrary<string>, check: (text: string) => boolean, leastShare: number) {
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       if (check(text)) taken += 1;
     }),
@@ -193,7 +193,7 @@ describe('the reader of large JSON gives the tree and the errors of the full rea
   });
 });
 
-it('reads a wrapped text as the full reader does', () => {
+it('reads a wrapped text as the full reader does', async () => {
   const wrapped = fc.constantFrom(
     'a:\n  Some words\n  and more.\n  - x\nb: 1\n',
     'a:\r\n  One line\r\nb:\r\n  null\r\n',
@@ -202,5 +202,5 @@ it('reads a wrapped text as the full reader does', () => {
     'a: {b:\n  Some words\n  , c: d}\n',
   );
   expect(checkOrdinary('a:\n  Some words\n  and more.\nb: 1\n')).toBe(true);
-  holdsFor(withTypos(wrapped), checkOrdinary, 0.05);
+  await holdsFor(withTypos(wrapped), checkOrdinary, 0.05);
 });

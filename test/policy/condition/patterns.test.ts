@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RE2JS } from 're2js';
 import { expect, it } from 'vitest';
 import { plainPattern } from '../../../src/policy/condition/patterns.ts';
@@ -7,13 +7,13 @@ import { casesOf } from '../../support/soak.ts';
 const joined = (pieces: readonly string[], maxLength: number) =>
   fc.array(fc.constantFrom(...pieces), { maxLength }).map((all) => all.join(''));
 
-it('matches a plain pattern as RE2 does', () => {
+it('matches a plain pattern as RE2 does', async () => {
   const usual = String.raw`a b 1 - : \. \d [a-z] [0-9a-] [_A-Z] (a|b) (?:a|ab|) () ^ $ .* a* [a-z]*`;
   const odd = String.raw`( ) | * + ? . [ ] [9-1] [^a] [[:alpha:]] \ (?i) (?: {2}`;
   const texts = fc.array(joined([...'abA1.-:\n', 'é', '😀'], 4), { minLength: 5 });
   const numRuns = casesOf(10_000);
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(joined(`${usual} ${usual} ${odd}`.split(' '), 4), texts, (source, samples) => {
       const plain = plainPattern(source);
       if (plain === null) return;

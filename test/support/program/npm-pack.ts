@@ -14,8 +14,8 @@ export async function npmPack(further: readonly string[] = []): Promise<string> 
   writeFileSync(join(cwd, 'scripts/build/build.mjs'), '');
   mkdirSync(join(cwd, 'node_modules/rolldown'), { recursive: true });
   cpSync(dirname(await builtCli()), join(cwd, 'dist'), { recursive: true });
-  // As a build on Node 24 leaves it.
-  cpSync(join(cwd, 'bin/infra.js'), join(cwd, 'dist/cache/v24.16.0-x64-cf738c9d-0/c3976b29'));
+  // As a build leaves it.
+  cpSync(join(cwd, 'bin/infra.js'), join(cwd, 'dist/cache/v26.15.1-x64-cf738c9d-0/c3976b29'));
   const env = environment(temporaryFolder(), {});
   // Even offline, npm asks the registry for a newer version of itself.
   const argv = ['pack', '--silent', '--offline', '--no-update-notifier'];

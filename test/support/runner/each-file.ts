@@ -1,5 +1,5 @@
 // Runs anew for every test file, also where files share a process and their modules.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, vi } from 'vitest';
 import { closeOpened } from '../opened.ts';
 import { explainTimeout } from './open-requests.ts';

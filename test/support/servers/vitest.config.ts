@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { constantExports } from '../runner/constant-exports.ts';
-import { WORKER_FLAGS } from '../runner/node-flags.ts';
+import { FRUGAL_COLLECTOR } from '../runner/node-flags.ts';
 import { isSeeded, partOf, TEST_FILES } from '../runner/parts.ts';
 import { SlowFirst } from '../runner/slow-first.ts';
 
@@ -16,7 +16,7 @@ export default defineConfig(({ mode }) => ({
     hookTimeout: 300_000,
     sequence: { sequencer: SlowFirst },
     pool: 'forks',
-    execArgv: WORKER_FLAGS,
+    execArgv: FRUGAL_COLLECTOR,
     // A new worker for each file would load the source anew.
     isolate: false,
     // These tests often wait for a server or for a lease's end.

@@ -58,7 +58,7 @@ export class TroubledRun {
     const words = ['playbook.yaml', '--format', 'json', ...flags];
     const plan = async () => JSON.parse((await this.#cloud.run([verb === 'apply' ? 'plan' : verb, ...words])).stdout);
     let { digest } = await plan();
-    for (let fruitless = 0; ; ) {
+    for (let fruitless = 0; ;) {
       const metBefore = this.#met;
       const ended = await troubled.run([verb, ...words, '--confirm', digest]);
       if (this.#logAtKill !== null) writeFileSync(this.#logFile, this.#logAtKill);

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { playbooksOfFixture, selectionOf } from '../../support/cloud/fixtures.ts';
@@ -69,7 +69,9 @@ async function verdictsOf(fixture: Fixture): Promise<ReadonlyMap<string, string>
 
 async function unseenChanges(fixture: Fixture, owned: readonly Owned[]): Promise<readonly string[]> {
   const state = fixture.state();
-  const subjects = owned.map((one, at) => ({ ...one, edits: shuffled(fixture.editsOf(one, state), 26 + at) }));
+  const subjects = await Promise.all(
+    owned.map(async (one, at) => ({ ...one, edits: await shuffled(fixture.editsOf(one, state), 26 + at) })),
+  );
   expect(
     subjects.filter(({ edits }) => edits.length === 0),
     'these kinds need edits',
@@ -84,8 +86,8 @@ async function unseenChanges(fixture: Fixture, owned: readonly Owned[]): Promise
   return unseen;
 }
 
-function shuffled(edits: readonly Edit[], seed: number): readonly Edit[] {
-  return fc.sample(fc.shuffledSubarray([...edits], { minLength: edits.length }), { seed, numRuns: 1 }).flat();
+async function shuffled(edits: readonly Edit[], seed: number): Promise<readonly Edit[]> {
+  return (await fc.sample(fc.shuffledSubarray([...edits], { minLength: edits.length }), { seed, numRuns: 1 })).flat();
 }
 
 /** A round changes one field of every resource. The APIs have their own, since one that is off hides its resources. */

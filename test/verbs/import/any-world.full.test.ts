@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { EmulatorSeed, FolderSeed, PolicySeed, ProjectSeed } from '../../../src/emulator/google/options.ts';
 import { casesOf } from '../../support/soak.ts';
@@ -142,7 +142,7 @@ function written(some: readonly { role: string; members: string[]; condition: un
 
 it('any organisation imports to a playbook that plans no change and, once adopted, records nothing', async () => {
   await fc.assert(
-    fc.asyncProperty(world, fc.constantFrom(ORG, 'projects/acme-project-0'), async (seed, scope) => {
+    fc.property(world, fc.constantFrom(ORG, 'projects/acme-project-0'), async (seed, scope) => {
       const { house, close } = await ImportHouse.start({
         seed: {
           organizations: [{ id: '123456789012', displayName: 'acme.example' }],

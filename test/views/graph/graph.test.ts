@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { closureOf } from '../../../src/core/graph.ts';
 import { renderDot } from '../../../src/views/graph/dot.ts';
@@ -19,7 +19,7 @@ describe('the arrows', () => {
     expect(arrows(drawn(steps))).toEqual(['n_a n_b', 'n_b n_c']);
   });
 
-  it('still lead from each step to all that wait for it, even in a circle', () => {
+  it('still lead from each step to all that wait for it, even in a circle', async () => {
     const keys = ['a', 'b', 'c', 'd', 'e', 'f'];
     const anyNeeds = fc.array(fc.subarray(keys), { minLength: keys.length, maxLength: keys.length });
     const property = fc.property(anyNeeds, (needs) => {
@@ -29,7 +29,7 @@ describe('the arrows', () => {
       const kept = new Map(keys.map((key) => [key, into(key)]));
       for (const key of keys) expect(closureOf([key], kept)).toEqual(closureOf([key], given));
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
 

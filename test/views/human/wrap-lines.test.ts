@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listingWords, NO_LISTING } from '../../../src/core/advised-listings.ts';
 import { advice, type Hint, infra, lineToPaste, onRealCloud, sentence } from '../../../src/core/command-hints.ts';
@@ -17,9 +17,9 @@ import { planStep } from '../support/plans.ts';
 
 const window = (width: number) => ({ width, color: true, hasWindow: true });
 
-test('any line fits unless it is one name, and keeps its characters and colours', () => {
+test('any line fits unless it is one name, and keeps its characters and colours', async () => {
   const word = fc.string({ unit: 'grapheme', maxLength: 90 }).map(escapeText);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word), fc.integer({ min: 40, max: 140 }), (words, width) => {
       const line = words.map((text, index) => (index % 3 === 0 ? paint(window(width), 'add', text) : text)).join(' ');
       const folded = fitted(`  + ${line}`, window(width));

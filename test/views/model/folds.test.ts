@@ -1,5 +1,5 @@
 // Seeded plans and applies. Their folded text is held against their JSON.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { AppliedStep, PlanStep } from '../../../src/core/documents/plan.ts';
@@ -110,8 +110,8 @@ function factsOf({ desired }: { readonly desired?: unknown }): readonly string[]
   return facts.filter((fact) => typeof fact === 'string');
 }
 
-test('a plan names each deletion, role, member, condition and warning under its step', () => {
-  fc.assert(
+test('a plan names each deletion, role, member, condition and warning under its step', async () => {
+  await fc.assert(
     fc.property(loops, screens, (all, screen) => {
       const steps = partsOf(all).map(({ fields, trouble }) =>
         planStep({ ...fields, diagnostics: trouble === null ? [] : [diagnostic('RECORD_MISMATCH', trouble)] }),
@@ -130,8 +130,8 @@ test('a plan names each deletion, role, member, condition and warning under its 
   );
 });
 
-test('an apply names each failure, deletion, condition and public grant, and counts the rest', () => {
-  fc.assert(
+test('an apply names each failure, deletion, condition and public grant, and counts the rest', async () => {
+  await fc.assert(
     fc.property(loops, screens, (all, screen) => {
       const sent = partsOf(all).filter(({ fields }) => fields.change !== 'none');
       const steps = sent.map(({ fields, trouble }): AppliedStep => {
@@ -190,8 +190,8 @@ function grantsIn([heading = '', ...lines]: readonly string[]): readonly string[
   });
 }
 
-test('a table of grants reads back as exactly the grants of the JSON', () => {
-  fc.assert(
+test('a table of grants reads back as exactly the grants of the JSON', async () => {
+  await fc.assert(
     fc.property(grants, (all) => {
       fc.pre(all.length > 1);
       const parts = all.map((desired) => ({ action: GRANT, desired }));

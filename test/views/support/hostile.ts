@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { CHANGES, OUTCOMES } from '../../../src/core/documents/enums.ts';
 import type { EngineEvent } from '../../../src/core/documents/events.ts';

@@ -81,8 +81,8 @@ describe.each(['github', 'gitlab'] as const)('on %s', { timeout: 300_000 }, (for
 const pipeline: Pipeline = process.env['INFRA_TEST_UNGUARDED'] ? 'unguarded' : 'usual';
 
 test('no job writes what its tip has reverted, and a red job or the night tells if the cloud is not the tip', async () => {
-  const counts = await playMany(machines, 1000, (count) =>
-    drawUsualStories(count).map((one) => ({ ...one, pipeline })),
+  const counts = await playMany(machines, 1000, async (count) =>
+    (await drawUsualStories(count)).map((one) => ({ ...one, pipeline })),
   );
   const [needless = 0, byTip = 0] = [counts.get(NEEDLESS), counts.get(NEEDLESS_BY_TIP)];
   expect(byTip).toBeLessThanOrEqual(2 + (needless - byTip) / 10);

@@ -39,7 +39,7 @@ it('has no dependencies to install, and packing leaves package.json as it was', 
 
 it('has no script that an install would run, and no cache that only fits the folder of its build', () => {
   expect.soft(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
-  expect(existsSync(join(installed, 'dist/cache/v24.16.0-x64-cf738c9d-0/c3976b29'))).toBe(false);
+  expect(existsSync(join(installed, 'dist/cache/v26.15.1-x64-cf738c9d-0/c3976b29'))).toBe(false);
 });
 
 const MISTAKES = `
@@ -141,7 +141,7 @@ it.each([
   expect(stdout).not.toContain('.cjs:');
   const { refusal, bug } = JSON.parse(stdout);
   expect(firstSourceLine(refusal)).toContain('new InfraError');
-  expect(firstSourceLine(bug)).toContain('createHash');
+  expect(firstSourceLine(bug)).toContain("hash('sha256'");
   expect(bug).toContain('at sha256Hex (');
 });
 

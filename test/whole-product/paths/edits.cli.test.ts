@@ -1,6 +1,6 @@
 // The cloud depends on the playbook, and not on the way there: A and then B leaves the cloud of a fresh B, and A, B, A
 // that of A. Or else the run says what stays.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { shippedModules } from '../../../src/playbook/modules/describe.ts';
 import { closeAfterwards } from '../../support/opened.ts';
@@ -14,14 +14,14 @@ import { GROUPS, PLAYBOOKS } from './support/playbooks.ts';
 const PICKED = process.env['INFRA_TEST_EDITS'];
 
 /** An edit takes up to eight commands, so less than the whole sweep is a quarter of the usual share. */
-function share(): readonly Edit[] {
+async function share(): Promise<readonly Edit[]> {
   if (PICKED !== undefined)
     return EDITS.filter(({ playbook, name }) => new RegExp(PICKED).test(`${playbook.name} ${name}`));
   const size = casesOf(EDITS.length) >= EDITS.length ? EDITS.length : casesOf(EDITS.length / 4);
-  return fc.sample(fc.subarray([...EDITS], { minLength: size, maxLength: size }), 1).flat();
+  return (await fc.sample(fc.subarray([...EDITS], { minLength: size, maxLength: size }), { numRuns: 1 })).flat();
 }
 
-const SHARE = share();
+const SHARE = await share();
 const played: { readonly edit: Edit; readonly legs: readonly Leg[] }[] = [];
 
 for (const playbook of new Set(SHARE.map((edit) => edit.playbook)))

@@ -1,7 +1,7 @@
 // A reference does what its value would: a playbook and its twin, which has references for literals, live the same life.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { shippedModules } from '../../../src/playbook/modules/describe.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
@@ -16,7 +16,7 @@ const TWINS = ORIGINALS.flatMap((original) =>
   ROUTES.filter((route) => route !== 'link' || original.cloud === 'google').map((route) => ({ original, route })),
 );
 const size = casesOf(TWINS.length);
-const [SHARE = []] = fc.sample(fc.subarray(TWINS, { minLength: size, maxLength: size }), 1);
+const [SHARE = []] = await fc.sample(fc.subarray(TWINS, { minLength: size, maxLength: size }), { numRuns: 1 });
 const outcomes: Outcome[] = [];
 
 for (const { original, route } of SHARE)

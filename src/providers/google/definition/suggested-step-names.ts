@@ -16,7 +16,7 @@ export class ScopeNames {
   /** The display names from the scope down to a folder. Empty for anything but a folder in the scope. */
   pathOf(name: string): readonly string[] {
     const path: string[] = [];
-    for (let folder = this.folders.get(name); folder !== undefined && path.length < this.folders.size; ) {
+    for (let folder = this.folders.get(name); folder !== undefined && path.length < this.folders.size;) {
       path.unshift(textAt(folder, 'displayName'));
       folder = this.folders.get(textAt(folder, 'parent'));
     }

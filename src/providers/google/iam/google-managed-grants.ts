@@ -53,7 +53,7 @@ function requiredTerms(expression: string): readonly string[] {
   let flat = expression.replace(TEXT, (text) => `@${Date.parse(text.slice(1, -1))}`);
   if (flat.includes('//')) return [];
   flat = flat.replace(/\s+/g, '').replace(/timestamp\((@\d+)\)/g, 'timestamp$1');
-  for (let before = ''; before !== flat; ) {
+  for (let before = ''; before !== flat;) {
     before = flat;
     flat = flat.replace(/(^|&&)\(([^()[\]{}|?]*)\)(?=$|&&)/, '$1$2');
     if (before === flat) flat = flat.replace(/[([{][^()[\]{}]*[)\]}]/g, '_');

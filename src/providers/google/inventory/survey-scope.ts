@@ -89,7 +89,7 @@ async function readTree(scope: string, reads: Reads): Promise<Tree> {
     seen.add(name);
     return true;
   };
-  for (let level: readonly string[] = [scope]; level.length > 0; ) {
+  for (let level: readonly string[] = [scope]; level.length > 0;) {
     const children = await mapSome(level, (parent) => readChildren(parent, reads));
     const inner = children.flatMap((found) => found.folders).filter(isNew);
     folders = folders.concat(inner);

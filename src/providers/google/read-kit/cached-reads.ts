@@ -119,7 +119,7 @@ export class Reads {
   async *pages(request: ReadRequest, member: string, shape: Shape): AsyncGenerator<ListAnswer> {
     const malformed = (how: string) => badAnswer('INVALID_RESPONSE', `The list of ${member} ${how}.`);
     const tokens = new Set<string>();
-    for (let pageToken = ''; !tokens.has(pageToken); ) {
+    for (let pageToken = ''; !tokens.has(pageToken);) {
       tokens.add(pageToken);
       const query = pageToken === '' ? { ...request.query } : { ...request.query, pageToken };
       const answer = await this.#send({ ...request, query });

@@ -10,8 +10,7 @@ import { safeId } from './gcloud-command.ts';
 import { vendorText } from './scrub-error-text.ts';
 
 export type TokenResult =
-  | { readonly kind: 'token'; readonly token: string }
-  | { readonly kind: 'failed'; readonly why: Diagnostic };
+  { readonly kind: 'token'; readonly token: string } | { readonly kind: 'failed'; readonly why: Diagnostic };
 
 /** Supplies access tokens. It never throws, and its diagnostics never contain a token. */
 export interface TokenSource {

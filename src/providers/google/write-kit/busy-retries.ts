@@ -91,7 +91,7 @@ export async function sendWhenFree(
   how: SendOptions = {},
 ): Promise<Sent> {
   const busy = new BusyWait(writing, operation);
-  for (let next = request; ; ) {
+  for (let next = request; ;) {
     const sent = await busy.after(await send(writing, [operation], next, how));
     if (sent !== null) return sent;
     const renewed = (await how.renew?.()) ?? next;

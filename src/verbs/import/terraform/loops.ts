@@ -59,7 +59,7 @@ export function loopsAmong(steps: readonly TranslationStep[]): ReadonlyMap<strin
     return loop && loops.has(loop.key) ? { name: loop.key, element: loop.element } : { name: key, element: null };
   };
   // A loop can choose among the elements of another loop, but not among separate steps.
-  for (let before = -1; before !== loops.size; ) {
+  for (let before = -1; before !== loops.size;) {
     before = loops.size;
     for (const [key, group] of loops) if (asLoop(group, placeOf) === null) loops.delete(key);
   }

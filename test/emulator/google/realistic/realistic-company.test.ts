@@ -11,7 +11,7 @@ test('a page of the log searches ten days, within the limits of its filter', asy
   wait(25 * DAY);
   async function pageSizes(filter: string, orderBy: string): Promise<number[]> {
     const sizes: number[] = [];
-    for (let pageToken = ''; pageToken !== undefined; ) {
+    for (let pageToken = ''; pageToken !== undefined;) {
       const page = await call(LOG, { resourceNames: [PROJECT], filter, orderBy, pageToken });
       sizes.push(page.entries?.length ?? 0);
       pageToken = page.nextPageToken;

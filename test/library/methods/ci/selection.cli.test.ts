@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { filesSelecting } from '../../../../src/core/documents/stack-selection.ts';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
@@ -216,7 +216,9 @@ ${['org', 'data', 'site', 'zip', 'modules', 'npm'].map((name) => `  ${name}: { p
     for (const stack of Object.keys(OWN)) before.set(stack, await planOf(unedited, stack));
     const edits = Object.keys(FILES).flatMap((path) => Object.keys(EDITS).map((how) => ({ path, how })));
     const size = casesOf(edits.length);
-    const [cases = []] = fc.sample(fc.shuffledSubarray(edits, { minLength: size, maxLength: size }), 1);
+    const [cases = []] = await fc.sample(fc.shuffledSubarray(edits, { minLength: size, maxLength: size }), {
+      numRuns: 1,
+    });
     for (const { path, how } of cases) {
       const cwd = open();
       EDITS[how]?.(join(cwd, path));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   hasMemberWildcard,
@@ -28,8 +28,8 @@ describe('normalizeMember', () => {
     .tuple(fc.constantFrom('user', 'group', 'serviceAccount', 'domain', 'principal', 'deleted:user'), fc.string())
     .map(([prefix, value]) => `${prefix}:${value}`);
 
-  test('is idempotent, and its result is the same member', () => {
-    fc.assert(
+  test('is idempotent, and its result is the same member', async () => {
+    await fc.assert(
       fc.property(member, (text) => {
         const normal = normalizeMember(text);
         expect(normalizeMember(normal)).toBe(normal);
@@ -38,16 +38,16 @@ describe('normalizeMember', () => {
     );
   });
 
-  test('never merges two principals that differ in case', () => {
-    fc.assert(
+  test('never merges two principals that differ in case', async () => {
+    await fc.assert(
       fc.property(fc.string(), (value) => {
         expect(normalizeMember(`principal:${value}`)).toBe(`principal:${value}`);
       }),
     );
   });
 
-  test('keeps the type prefix apart', () => {
-    fc.assert(
+  test('keeps the type prefix apart', async () => {
+    await fc.assert(
       fc.property(fc.emailAddress(), (address) => {
         expect(sameMember(`user:${address}`, `group:${address}`)).toBe(false);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
 import {
@@ -52,8 +52,8 @@ function others(policy: JsonObject, { role, member, condition }: Grant): readonl
 }
 
 describe('grants', () => {
-  it('are there after being added, and everything else is as before', () => {
-    fc.assert(
+  it('are there after being added, and everything else is as before', async () => {
+    await fc.assert(
       fc.property(policies, grants, (policy, wanted) => {
         const changed = addGrant(policy as JsonObject, wanted);
         expect(hasGrant(changed, wanted)).toBe(true);
@@ -63,8 +63,8 @@ describe('grants', () => {
     );
   });
 
-  it('are gone from every binding after being removed, and everything else is as before', () => {
-    fc.assert(
+  it('are gone from every binding after being removed, and everything else is as before', async () => {
+    await fc.assert(
       fc.property(policies, grants, (policy, unwanted) => {
         const changed = removeGrant(policy as JsonObject, unwanted);
         expect(hasGrant(changed, unwanted)).toBe(false);
@@ -73,8 +73,8 @@ describe('grants', () => {
     );
   });
 
-  it('leave a policy untouched that is as wanted', () => {
-    fc.assert(
+  it('leave a policy untouched that is as wanted', async () => {
+    await fc.assert(
       fc.property(policies, grants, (policy, wanted) => {
         const once = addGrant(policy as JsonObject, wanted);
         expect(addGrant(once, wanted)).toBe(once);

@@ -24,9 +24,9 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
 
   const tests = [OWN_TEST, 'test/providers/google/curated-kinds.cli.test.ts', '--testNamePattern', 'is created'];
   // The copy has no cache, so its first test also transforms the source.
-  const flags = ['--maxWorkers=1', '--reporter=json', '--testTimeout=240000'];
+  const flags = ['--maxWorkers=1', '--no-color', '--testTimeout=240000'];
   const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, ...flags);
-  expect(JSON.parse(stdout).numPassedTests).toBe(2);
+  expect(stdout).toMatch(/Tests +2 passed/);
 });
 
 test("new:kind writes a small service's kind into its entry of the table", { timeout: 200_000 }, async () => {

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTerraformFile } from '../../../../src/providers/google/terraform/convert/translate-state.ts';
 import { rootBlockOf } from '../../../../src/providers/kit/terraform/part.ts';
@@ -44,7 +44,7 @@ test.each([...STATES, 'state.json', 'plan.json'])(
       maxLength: 3,
     });
     await fc.assert(
-      fc.asyncProperty(fc.option(fc.subarray(blocks, { minLength: 1 }), { freq: 2 }), chosen, async (part, picks) => {
+      fc.property(fc.option(fc.subarray(blocks, { minLength: 1 }), { freq: 2 }), chosen, async (part, picks) => {
         const targets = (part ?? []).flatMap((block) => ['--target', block]);
         const plain = await runImport(targets);
         fc.pre(!plain.stderr.includes('has no resource that a playbook could declare'));

@@ -49,7 +49,7 @@ export async function serveHandlers(...handlers: RequestHandler[]): Promise<Loop
     const { method = '', url = '', headers, socket } = incoming;
     const body = await text(incoming);
     seen.push({ method, url, headers, body, clientPort: socket.remotePort });
-    const pairs = Object.entries(headers).map(([name, value]) => [name, String(value)]);
+    const pairs = Object.entries(headers).map(([name, value]): [string, string] => [name, String(value)]);
     const request = new Request(`http://${headers.host}${url}`, { method, headers: pairs, body: body || null });
     await reply((await getResponse(handlers, request)) ?? new Response('no handler', { status: 501 }), outgoing);
   });

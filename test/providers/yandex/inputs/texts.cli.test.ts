@@ -1,5 +1,5 @@
 // A user's text reaches the cloud as it was written, and a read notices a yc that understands it otherwise.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { objectOf, sha256Hex } from '../../../../src/core/values/value.ts';
 import { objectsAt } from '../../../../src/providers/yandex/inputs/fields.ts';
@@ -41,7 +41,7 @@ function rulesIn(cloud: YcCloud): readonly string[] {
 }
 
 const PIECES = [...',="\'[]} \\Ж', ',B=2', ',direction=egress', '--labels'];
-const GENERATED = fc.sample(fc.string({ unit: fc.constantFrom(...PIECES), minLength: 3, maxLength: 8 }), {
+const GENERATED = await fc.sample(fc.string({ unit: fc.constantFrom(...PIECES), minLength: 3, maxLength: 8 }), {
   seed: 64,
   numRuns: 4,
 });

@@ -14,9 +14,9 @@ test('a Yandex kind as new:kind writes it passes its own test', { timeout: 400_0
   expect(listed.stdout).toContain('next: remove the row of "managed-gitlab instance"');
   await expect(newKind('yandex.toys.spinning_top')).rejects.toThrow('is already in src/providers/yandex/kinds');
   const tests = [listed, unknown].map(({ stdout }) => stdout.replace(/.* /s, ''));
-  const flags = ['--maxWorkers=1', '--reporter=json', '--testTimeout=240000'];
+  const flags = ['--maxWorkers=1', '--no-color', '--testTimeout=240000'];
   const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, ...flags);
-  expect(JSON.parse(stdout).numPassedTests).toBe(2);
+  expect(stdout).toMatch(/Tests +2 passed/);
 });
 
 test('its two files compile only once it states its roles', { timeout: 400_000 }, async () => {

@@ -1,5 +1,5 @@
 // The encoders against the fake's parser, which shares no code with them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseFlags, parseProperties } from '../../../../src/emulator/yc/cli/flags.ts';
 import {
@@ -28,37 +28,37 @@ function parsed(type: Parameters<typeof parseFlags>[1][string], argument: string
   return flags;
 }
 
-test('a list comes back whole', () => {
+test('a list comes back whole', async () => {
   const comesBack = (items: string[]) => {
     expect(parsed('list', listArgument(items)).list('given')).toEqual(items);
   };
-  fc.assert(fc.property(fc.array(obeying(quotableRule), { maxLength: 3 }), comesBack), RUNS);
+  await fc.assert(fc.property(fc.array(obeying(quotableRule), { maxLength: 3 }), comesBack), RUNS);
 });
 
-test('a stringToString comes back whole, and with no further key', () => {
+test('a stringToString comes back whole, and with no further key', async () => {
   const comesBack = (map: Record<string, string>) => {
     expect(parsed('stringToString', mapArgument(Object.entries(map))).stringToString('given')).toEqual(map);
   };
-  fc.assert(fc.property(mapOf(obeying(quotableRule)), comesBack), RUNS);
+  await fc.assert(fc.property(mapOf(obeying(quotableRule)), comesBack), RUNS);
 });
 
-test('pairs come back whole, whether or not yc reads them as CSV', () => {
+test('pairs come back whole, whether or not yc reads them as CSV', async () => {
   const comesBack = (map: Record<string, string>) => {
     const argument = pairsArgument(Object.entries(map));
     expect(parsed('map', argument).map('given')).toEqual(map);
     expect(parsed('stringToString', argument).stringToString('given')).toEqual(map);
   };
-  fc.assert(fc.property(mapOf(obeying(pairRule)), comesBack), RUNS);
+  await fc.assert(fc.property(mapOf(obeying(pairRule)), comesBack), RUNS);
 });
 
-test('properties come back whole, and with no further property', () => {
+test('properties come back whole, and with no further property', async () => {
   const value = obeying(propertyRule).filter((text) => text !== '');
   const comesBack = (one: string, many: string[]) => {
     const argument = parsed('string', properties({ one, many, unset: undefined })).text('given') ?? '';
     const found = parseProperties('given', argument, ['one', 'many']);
     expect([found.texts('one'), found.texts('many')]).toEqual([[one], many]);
   };
-  fc.assert(fc.property(value, fc.array(value, { maxLength: 2 }), comesBack), RUNS);
+  await fc.assert(fc.property(value, fc.array(value, { maxLength: 2 }), comesBack), RUNS);
 });
 
 test("a value without signs of yc's syntax is not quoted, as in the plans of earlier releases", () => {

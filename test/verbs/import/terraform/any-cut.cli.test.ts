@@ -2,7 +2,7 @@
 // a part's plan would delete, revoke or overwrite is another part's, or Terraform's.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Cloud, expectExit, openCloudInside } from '../../../support/cloud/google.ts';
 import { openYcCloudInside, type YcCloud } from '../../../support/cloud/yandex.ts';
@@ -85,7 +85,7 @@ test.each(ESTATES)(
       hasLetGo: fc.boolean(),
     });
     let planned = 0;
-    const play = fc.asyncProperty(cuts, async ({ sides, areLive, hasLetGo }) => {
+    const play = fc.property(cuts, async ({ sides, areLive, hasLetGo }) => {
       cloud.writeText('tf.json', whole);
       cloud.writeText('.infra/eventlog.jsonl', '');
       const files: string[] = [];
@@ -105,7 +105,7 @@ test.each(ESTATES)(
         expect([...(await changesOf(cloud, file)), ...(await changesOf(cloud, file, '--prune'))]).toEqual([]);
       planned += files.length;
     });
-    await fc.assert(play, { numRuns: casesOf(cases), endOnFailure: true, unbiased: true });
+    await fc.assert(play, { numRuns: casesOf(cases), endOnFailure: true, plugins: [fc.unbiased()] });
     expect(planned).toBeGreaterThan(0);
   },
 );

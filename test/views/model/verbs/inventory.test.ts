@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Inventory, ProviderResource } from '../../../../src/core/documents/inventory.ts';
 import { renderJson } from '../../../../src/views/json/render.ts';
@@ -71,8 +71,8 @@ describe('the table of an inventory', () => {
     expect(renderInventory({ ...inventory, resources: [] }, { color: false })).toBe('Nothing in organizations/1.\n');
   });
 
-  it('escapes terminal control sequences', () => {
-    fc.assert(
+  it('escapes terminal control sequences', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.constantFrom(...HOSTILE_NAMES), anyName), (name) => {
         const hostile = resource({
           kind: name,

@@ -8,8 +8,7 @@ import { ROOT } from '../../../support/program/cli-process.ts';
 export async function runMeasure(script: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
   const built = dirname(dirname(await builtCli()));
   cpSync(join(ROOT, 'bin'), join(built, 'bin'), { recursive: true });
-  // The Node on the PATH has built the program, and only that version can use its code cache.
-  const { stdout } = await execa('node', [script, built], { env });
+  const { stdout } = await execa(process.execPath, [script, built], { env });
   console.log(stdout.split('\n').at(-1));
   return stdout;
 }

@@ -43,12 +43,7 @@ export interface Credential {
 }
 
 export type HandEdit =
-  | 'deleteSecret'
-  | 'destroyVersion'
-  | 'disableVersion'
-  | 'addVersion'
-  | 'deleteUser'
-  | 'deleteHolder';
+  'deleteSecret' | 'destroyVersion' | 'disableVersion' | 'addVersion' | 'deleteUser' | 'deleteHolder';
 
 const hash = (text: string) => createHash('sha256').update(text).digest('hex');
 

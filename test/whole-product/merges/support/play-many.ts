@@ -6,14 +6,14 @@ import { COSTS, NEEDLESS, REFUSED, Sequence, type Story } from './sequence.ts';
 const MOST_FAILURES = 10;
 
 /** Plays this run's share of `all` sequences, and returns how often each thing has happened. */
-export async function playMany(machines: Machines, all: number, draw: (count: number) => readonly Story[]) {
+export async function playMany(machines: Machines, all: number, draw: (count: number) => Promise<readonly Story[]>) {
   // A tenth would take minutes, so a run with no larger share tries only a few.
   const ofShare = casesOf(all) > all / 10 ? casesOf(all) : 4;
   // A shard, such as `501-1000`, or one sequence.
   const [first = 1, last = first] = (process.env['INFRA_TEST_SEQUENCES'] ?? `1-${ofShare}`).split('-').map(Number);
   const counts = new Map([...Object.values(COSTS), REFUSED, NEEDLESS].map((what) => [what, 0]));
   const count = (what: string) => void counts.set(what, (counts.get(what) ?? 0) + 1);
-  const stories = draw(last).slice(first - 1);
+  const stories = (await draw(last)).slice(first - 1);
   expect(stories.length).toBeGreaterThan(0);
   const [failures, started] = [[] as string[], process.cpuUsage()];
   // An error tells the whole sequence, which is short. To shrink it would take minutes.

@@ -1,5 +1,5 @@
 // Draws pull requests, and the order of their plans, merges and jobs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Edit, ITEMS, ONE_JOB, type Part, STACKS, type Stack, type Start, TWO_JOBS } from './repository.ts';
 import type { Event, Story } from './sequence.ts';
 
@@ -82,8 +82,8 @@ const story = fc.oneof(
 );
 
 /** The first stories of the run's seed. A larger count keeps those of a smaller one. */
-export function drawStories(count: number): readonly Story[] {
-  return fc.sample(story, { numRuns: count, unbiased: true });
+export function drawStories(count: number): Promise<readonly Story[]> {
+  return fc.sample(fc.noBias(story), { numRuns: count });
 }
 
 const undoing: fc.Arbitrary<Event> = fc.record({
@@ -115,8 +115,9 @@ const ofUsual = fc.record({
 });
 
 /** Such stories on either forge, with further reverts, and with approvals that never come. */
-export function drawUsualStories(count: number): readonly Story[] {
-  return fc.sample(ofUsual, { numRuns: count, unbiased: true }).map(({ story: drawn, forge, insertions }) => {
+export async function drawUsualStories(count: number): Promise<readonly Story[]> {
+  const cases = await fc.sample(fc.noBias(ofUsual), { numRuns: count });
+  return cases.map(({ story: drawn, forge, insertions }) => {
     const events = [...drawn.events];
     for (const [at, event] of insertions) events.splice(1 + (at % events.length), 0, event);
     return { ...drawn, forge, events };

@@ -16,7 +16,7 @@ workflow:
       __usualCancelling__
 
 .infra:
-  image: node:24
+  image: node:26
   # A cache of your other jobs could bring their node_modules.
   cache: []
   before_script:
@@ -89,7 +89,7 @@ workflow:
 # Whoever starts a manual job, or owns a schedule, may give it variables, and some of those run code: BASH_ENV, NODE_OPTIONS.
 # Only the project's setting prevents that. So the apply and nightly jobs start only after this job has seen the setting.
 infra-settings:
-  image: node:24
+  image: node:26
   # Scope the protected variable GITLAB_SETTINGS_TOKEN to this environment.
   environment: { name: infra-settings, action: verify }
   variables: { GIT_STRATEGY: none }

@@ -398,7 +398,7 @@ class Writer {
     let read = first;
     const awaitsRepair = (round: number) => repairs && round === 0 && failureOf(read.seen) !== undefined;
     const isBlank = () => isAbsent && read === first;
-    for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round) || isBlank(); ) {
+    for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round) || isBlank();) {
       const [blocker] = isBlank() ? [] : read.seen.change.refusals;
       if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
       if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(read.seen));

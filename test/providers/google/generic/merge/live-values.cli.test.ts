@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../../../src/core/values/value.ts';
 import { type Cloud, ORG, openCloudInside, stepAt } from '../../../../support/cloud/google.ts';
@@ -86,7 +86,7 @@ function liveAt(shown: Json, live: Json | undefined): Json {
 test('`actual` is the live value, whatever is declared and whatever others have changed', async () => {
   const cloud = await appliedCloud();
   const paths = { db: INSTANCE, firewall: FIREWALL, bucket: BUCKET };
-  const property = fc.asyncProperty(values, values, async (declared, outside) => {
+  const property = fc.property(values, values, async (declared, outside) => {
     // A disk never shrinks.
     const changed = fieldsOf({ ...outside, disk: 100 });
     for (const [address, body] of Object.entries(changed))
