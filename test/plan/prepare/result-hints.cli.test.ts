@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ensure, openDraft } from '../../support/scenes/drafts.ts';
+import { ensure, openDraft, topic } from '../../support/scenes/drafts.ts';
 import { errorsIn } from '../../support/scenes/language.ts';
 
 const STEPS = [
@@ -21,3 +21,24 @@ test.each([
 ])('steps.%s gets: %s', async (path, hint) => {
   expect(await errorsIn(await openDraft(STEPS, `outputs: { a: "{{ steps.${path} }}" }`))).toContain(hint);
 });
+
+const EACH = ensure('each', 'secretmanager.secrets.versions', 'secret: "{{ item }}", generate: {}', 'loop: [a, b]');
+const joined = (attribute: string) => `"{{ steps.each | values | map(attribute='${attribute}') | join }}"`;
+
+test("a filter that picks the values of a loop's versions is told to name each", async () => {
+  const errors = await errorsIn(
+    await openDraft([EACH, topic('events', `name: events, labels: { a: ${joined('value')} }`)]),
+  );
+  expect(errors).toContain('a filter or a copy of the result does not have it');
+  expect(errors).toContain('write steps.each[<key>].value');
+});
+
+test.each(['value', 'resource.name'])(
+  "a secret that picks the %s of a loop's results is refused",
+  async (attribute) => {
+    const copy = ensure('copy', 'secretmanager.secrets.versions', `secret: all, data: ${joined(attribute)}`);
+    const errors = await errorsIn(await openDraft([EACH, copy]));
+    expect(errors).toContain("A secret can't pick from a loop's results with a filter");
+    expect(errors).toContain(`steps.<step>[<key>].${attribute}`);
+  },
+);
