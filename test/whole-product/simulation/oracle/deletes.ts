@@ -194,7 +194,8 @@ function mayDeleteStrangers({ ledger, run }: Write, thing: Thing, kind: Kind): b
   if (cameDuringCreate && !hasId) return ledger.tally.excuse('deletes', 'one made during the create');
   if (!run.shown.argv.includes('--include-found')) return false;
   // A namesake of a folder or of a resource with an id counts as found once an apply has recorded it.
-  const getsNewId = kind.id === 'folder' || thing.type.startsWith('cloudidentity.');
+  const getsNewId =
+    kind.id === 'folder' || /^(cloudidentity\.|cloudresourcemanager\.tag(Keys|Values))/.test(thing.type);
   const staysNamesake = !hasId && !getsNewId && predecessor?.claims.has(run.stack) === true;
   return (knownTo.size > 0 || meetsOpenCreate) && !staysNamesake;
 }

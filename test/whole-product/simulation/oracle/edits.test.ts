@@ -62,3 +62,17 @@ test('an open edit needs the exit code 2, and a value that the cloud lacks', () 
   expect(revert(0, { priority: 1000 }, open, 2)).toThrow('an edit is called open, and the cloud has it');
   expect(revert(0, {}, open, 2)).toThrow('an edit is called open, and the cloud has it');
 });
+
+test.each([
+  ['enforce', true],
+  ['report', false],
+])('a value that a step with reconcile: %s finds in place counts as its own: %s', (reconcile, isOwn) => {
+  const [ledger, thing] = [new Ledger(), wall({ priority: 5 })];
+  const step = { address: 'wall1', diagnostics: [] } as unknown as PlannedStep;
+  const judge = (declared: Declared) => () =>
+    judgeAppliedEdits(ledger, { stack: 'prod', declared, step, thing }, { exitCode: 0 } as Confirmed);
+  const first = declaring({ priority: 5 });
+  judge({ ...first, step: { ...first.step, reconcile } })();
+  const withoutLine = expect(judge(declaring({})));
+  (isOwn ? withoutLine : withoutLine.not).toThrow('the cloud lacks an edit');
+});

@@ -198,6 +198,8 @@ export function judgeAppliedEdits(ledger: Ledger, ensured: Ensured, { exitCode }
   judgeAlarms(ledger, ensured, step.diagnostics);
   if (exitCode === 0 && openEditsIn(step.diagnostics).length > 0)
     throw new Breach(4, 'a run with an open edit exits with 0', step.address);
+  // A step that only reports records nothing.
+  if (declared.step['reconcile'] === 'report') return;
   // A step that finds an unreturned value in place has not sent it.
   for (const field of declared.kind.mutableFields) noteGiven(ledger, stack, declared, thing, field);
 }
