@@ -29,8 +29,8 @@ const readJson = (name) => JSON.parse(readFileSync(join(root, name), 'utf8'));
 const manifest = readJson('package.json');
 
 /**
- * The bundled packages must not obey these switches of the environment, or print on their own. After an upgrade that
- * changes a count, read how the package now uses the text.
+ * Changes to the bundled packages, mostly so that they obey no switch of the environment. After an upgrade that changes
+ * a count, read how the package now uses the text.
  */
 const replacements = replacing([
   // For every token, yaml looks up two debugging switches. That is slow, and they would print secrets.
@@ -43,6 +43,13 @@ const replacements = replacing([
   { inPackage: 'gcp-metadata', text: 'process.env.DEBUG_AUTH', by: 'false', times: 1 },
   // Each sign-in would warn that the credential file is not validated. credential-files.ts has validated it.
   { inPackage: 'google-auth-library', text: 'console.warn', by: 'void', times: 6 },
+  // It hands its socket over during the handshake. If the server has answered by then, Node 26 fails the request.
+  {
+    inPackage: 'https-proxy-agent',
+    text: 'return tls.connect(',
+    by: "return ((all) => new Promise((done, fail) => { const one = tls.connect(all, () => done(one)).once('error', fail); }))(",
+    times: 1,
+  },
   // AWS's warning is about its later versions, and the bundled version is pinned.
   {
     inPackage: '@aws-sdk/core',

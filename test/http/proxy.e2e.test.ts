@@ -113,3 +113,18 @@ it("Google's library adds no warning of its own to a sign-in", async () => {
   const { doctor } = await behindProxy();
   expect((await doctor(`person --impersonate ${ROBOT}`)).stderr).toBe('');
 });
+
+it('a sign-in survives a handshake that is answered before Node has looked at the socket', async () => {
+  const { tunnels, doctor } = await behindProxy();
+  const late = join(temporaryFolder(), 'late.cjs');
+  writeFileSync(
+    late,
+    `const { prototype } = require('node:http').ClientRequest, { onSocket } = prototype;
+    prototype.onSocket = function (...all) {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+      onSocket.apply(this, all);
+    };`,
+  );
+  expectExit(await doctor('person', { NODE_OPTIONS: `--require ${late}` }), 0);
+  expect(tunnels.filter(({ url }) => url?.startsWith('oauth2.'))).toHaveLength(1);
+});
