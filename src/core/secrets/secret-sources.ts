@@ -6,7 +6,7 @@ import { DiagnosticError, failure } from '../diagnostics.ts';
 import type { Owned } from '../log/fold.ts';
 import { isOtherMark } from '../steps/creation-mark.ts';
 import type { Step } from '../steps/step.ts';
-import { isAtOrBelow, memberAt, placeText } from '../value-paths.ts';
+import { isAtOrBelow, memberAt, pathKeys, placeText } from '../value-paths.ts';
 import { HIDDEN_SOURCE, isHidden, isHiddenSource } from '../values/redaction-marks.ts';
 import {
   display,
@@ -65,6 +65,10 @@ export function withSourcesInWords(path: string): string {
 
 /** Under `SOURCES`: a result that its step lacks, and that the secret's template can do without, as by `default`. */
 export const NO_SUCH_RESULT = '(no such result)';
+
+export function payloadPicked(address: string): string {
+  return `the value of step ${address} is read separately, so a filter or a copy of the result does not have it.`;
+}
 
 /** Each secret of the step with its readable path in the input, in the order of `step.secrets`. */
 export function placedSecrets({ input, secrets }: Pick<Step, 'input' | 'secrets'>) {
@@ -280,13 +284,24 @@ export class ResolvedSecrets {
   }
 
   #valueOf(secret: Secret, payloads: ReadonlyMap<string, string>): Json | undefined {
-    return secret.reveal(({ address, path }) => {
+    return secret.reveal(({ address, path, isPayload }) => {
       const ofStep = secret.refs.filter((one) => one.address === address);
       const ref = ofStep.find((one) => one.path === path) ?? ofStep.find((one) => one.tailOf === path);
-      const result = ref && this.#results.get(ref);
+      if (ref === undefined && isPayload)
+        throw failure('TEMPLATE_INVALID', payloadPicked(address), `write steps.<step>[<key>].${path}`);
+      const result = ref === undefined ? this.#fieldOfWhole(ofStep, path) : this.#results.get(ref);
       if (result === NO_SUCH_RESULT)
         throw failure('TEMPLATE_UNDEFINED', `the result of step ${address} has no ${JSON.stringify(path)}.`);
       return ref?.isPayload ? payloads.get(String(result)) : result;
     });
+  }
+
+  /** A filter such as `map` picks its fields from the whole results of a loop. */
+  #fieldOfWhole(refs: readonly Reference[], path: string): Json | undefined {
+    const whole = refs.find((one) => one.path === '');
+    const result = whole && this.#results.get(whole);
+    if (result === undefined) return undefined;
+    const field = memberAt(result, pathKeys(path));
+    return field === undefined ? NO_SUCH_RESULT : field;
   }
 }

@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Ordering } from '../../core/graph.ts';
 import type { Secret } from '../../core/secrets/secret.ts';
+import { payloadPicked } from '../../core/secrets/secret-sources.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
 import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/steps/catalogue.ts';
@@ -14,6 +15,7 @@ import {
   knownAfterApply,
   lazily,
   type Reference,
+  referenceText,
   requiredBy,
   unknownsIn,
   type ValueObject,
@@ -158,25 +160,17 @@ export function impossibleReferences(
   return [...found.values()];
 }
 
-/**
- * The references that the step can't do without, by their path in its input. References to a secret's payload are left
- * out, because a payload is read separately and is in no result.
- */
+/** The references that the step can't do without, by their path in its input. */
 function requiredByPath({ input, secrets }: Step): readonly (readonly [string, readonly Reference[]])[] {
   return [
     ...unknownsIn(input).map(({ path, unknown }) => [path, requiredBy(unknown)] as const),
-    ...[...(secrets ?? [])].map(([path, secret]) => [path, requiredBySecret(secret)] as const),
+    ...[...(secrets ?? [])].map(([path, secret]) => [path, withoutOwnPayloads(secret)] as const),
   ];
 }
 
-/** A secret is computed from the results in its `refs` alone. A whole result among them does not give it a field. */
-function requiredBySecret({ refs, required }: Secret): readonly Reference[] {
-  return required.flatMap((ref) => {
-    const paths = refs.flatMap(({ address, path, tailOf }) => (address === ref.address ? [path, tailOf] : []));
-    if (!paths.includes('') || paths.includes(ref.path)) return ref.isPayload ? [] : ref;
-    const detail = "A secret can't pick from a loop's results with a filter.";
-    return { ...ref, refusal: { detail, hint: `name each result, as in steps.<step>[<key>].${ref.path}` } };
-  });
+/** A payload is read separately, and is in no result. A secret gets only those that it names itself. */
+function withoutOwnPayloads({ refs, required }: Secret): readonly Reference[] {
+  return required.filter((ref) => !ref.isPayload || !refs.map(referenceText).includes(referenceText(ref)));
 }
 
 function neverHas({ address, path }: Reference, other: Referred, wrong: Misfit): Diagnostic {
@@ -184,7 +178,7 @@ function neverHas({ address, path }: Reference, other: Referred, wrong: Misfit):
   const isOfExec = EXEC_KEYS.includes(path);
   const detail =
     path === 'value' && other.action?.secrets?.hasPayload
-      ? `the value of step ${address} is read separately, so a filter or a copy of the result does not have it.`
+      ? payloadPicked(address)
       : `the result of step ${address} never has ${JSON.stringify(path)}${isOfExec ? ' outside of infra exec' : ''}.`;
   const hint = isOfExec ? misfitHint(wrong, keys) : resultHint(other, keys, wrong);
   return diagnostic('TEMPLATE_UNDEFINED', detail, { hint });

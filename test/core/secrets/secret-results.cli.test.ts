@@ -252,6 +252,63 @@ describe('which results are secret', () => {
   });
 });
 
+describe("a secret that picks from a loop's results", () => {
+  const ALL = 'steps.each | values';
+  const topics = (seed: string) => ({
+    ...google('each', 'pubsub.topics.ensure', {
+      name: `${TOPIC}-{{ item }}`,
+      labels: { seed: `${seed}-{{ item }}`, team: '{{ item }}' },
+    }),
+    loop: ['a', 'b'],
+  });
+  const SEEDS = "map(attribute='resource.labels.seed')";
+
+  it.each([
+    [`${ALL} | ${SEEDS} | join(',')`, 'x-a,x-b', 'y-a,y-b'],
+    [`${ALL} | selectattr('resource.labels.team', 'eq', 'b') | ${SEEDS} | first`, 'x-b', 'y-b'],
+    [`(steps.each | map_values(attribute='resource.labels.seed')).a`, 'x-a', 'y-a'],
+    [`${ALL} | map(attribute='resource.labels.host', default='none') | join(',')`, 'none,none', 'none,none'],
+    [`${ALL} | ${SEEDS} | list | length`, '2', '2'],
+  ])('follows %s', async (expression, first, second) => {
+    for (const value of [`{{ env.DB_USER | secret }}@{{ ${expression} }}`, `app@{{ ${expression} | secret }}`]) {
+      const cloud = await besideOld();
+      for (const [seed, sent] of Object.entries({ x: first, y: second })) {
+        cloud.declare([topics(seed), service({ DSN: value })]);
+        expect(await leaksOfApply(cloud)).toEqual([]);
+        expect(await liveVariable(cloud)).toBe(`app@${sent}`);
+      }
+    }
+  });
+
+  const reads = { ...described, step: 'each', loop: ['a'] };
+
+  it.each([
+    ['a variable', "'resource.template.containers.0.env.0.value') | first", FIRST],
+    ['a marked field', "'resource.description') | first | secret", TEXT],
+  ])('shows and stores no secret result: %s', async (_, picked, sent) => {
+    const cloud = await besideOld();
+    cloud.declare([reads, service({ DSN: `db://app:{{ ${ALL} | map(attribute=${picked} }}@db` })]);
+    expect(await leaksOfApply(cloud, [sent])).toEqual([]);
+    expect(await liveVariable(cloud)).toBe(`db://app:${sent}@db`);
+  });
+
+  it.each(['', ", default='none'"])("is not sent without the values of a loop's versions%s", async (fallback) => {
+    const secret = google('secret', 'secretmanager.secrets.ensure', {
+      name: `${PROJECT}/secrets/{{ item }}`,
+      replication: { automatic: {} },
+    });
+    const version = google('each', 'secretmanager.secrets.versions.ensure', {
+      parent: `${PROJECT}/secrets/{{ item }}`,
+      generate: {},
+    });
+    const picked = `{{ 'a' | secret }}{{ ${ALL} | selectattr('urn') | map(attribute='value'${fallback}) | join }}`;
+    const cloud = await besideOld({ ...secret, loop: ['a'] }, { ...version, loop: ['a'] }, service({ DSN: picked }));
+    const { stdout } = await cloud.converge();
+    expect(stdout).toContain('a filter or a copy of the result does not have it');
+    expect(cloud.writes.filter((write) => write.includes('/services'))).toEqual([]);
+  });
+});
+
 describe('a secret with a result that its step lacks', () => {
   const HOST = 'steps.old.resource.labels.host';
 

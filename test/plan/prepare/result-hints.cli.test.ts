@@ -23,22 +23,13 @@ test.each([
 });
 
 const EACH = ensure('each', 'secretmanager.secrets.versions', 'secret: "{{ item }}", generate: {}', 'loop: [a, b]');
-const joined = (attribute: string) => `"{{ steps.each | values | map(attribute='${attribute}') | join }}"`;
+const VALUES = `"{{ steps.each | values | map(attribute='value') | join }}"`;
 
-test("a filter that picks the values of a loop's versions is told to name each", async () => {
-  const errors = await errorsIn(
-    await openDraft([EACH, topic('events', `name: events, labels: { a: ${joined('value')} }`)]),
-  );
+test.each([
+  ['a label', topic('events', `name: events, labels: { a: ${VALUES} }`)],
+  ['a secret', ensure('copy', 'secretmanager.secrets.versions', `secret: all, data: ${VALUES}`)],
+])("%s that picks the values of a loop's versions is told to name each", async (_, step) => {
+  const errors = await errorsIn(await openDraft([EACH, step]));
   expect(errors).toContain('a filter or a copy of the result does not have it');
   expect(errors).toContain('write steps.each[<key>].value');
 });
-
-test.each(['value', 'resource.name'])(
-  "a secret that picks the %s of a loop's results is refused",
-  async (attribute) => {
-    const copy = ensure('copy', 'secretmanager.secrets.versions', `secret: all, data: ${joined(attribute)}`);
-    const errors = await errorsIn(await openDraft([EACH, copy]));
-    expect(errors).toContain("A secret can't pick from a loop's results with a filter");
-    expect(errors).toContain(`steps.<step>[<key>].${attribute}`);
-  },
-);
