@@ -334,6 +334,7 @@ export function placeText(root: Rendered, keys: Keys): string {
 
 /** The keys of a reference's path, such as `resource.items[0].name`. */
 export function pathKeys(path: string): readonly string[] {
+  if (/^\w+(?:\.\w+)*$/.test(path)) return path.split('.');
   return [...path.matchAll(/\[(?:'([^']*)'|"([^"]*)"|(\d+))\]|([^.[\]]+)/g)].map(
     (match) => match[1] ?? match[2] ?? match[3] ?? match[4] ?? '',
   );

@@ -5,7 +5,7 @@ import type { FieldRule } from '../../../core/steps/action-spec.ts';
 import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type { MemberResult, ResultShape } from '../../../core/steps/result-shape.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import { type JsonObject, objectOf, once, onceWeakly } from '../../../core/values/value.ts';
+import { type JsonObject, mapMembers, objectOf, once, onceWeakly } from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition } from '../definition/define-resource.ts';
 import { withPathsAsReferences } from '../definition/folder-paths.ts';
@@ -204,9 +204,6 @@ async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject
 
 /** No field is marked `fixed` here: the comparison refuses changes of immutable fields, at any depth. */
 export function fieldRules({ desired, fields, schema }: Resource): Record<string, FieldRule> {
-  const rules = Object.keys(desired).map((key) => [
-    key,
-    key in fields || REVISING.includes(key) ? 'mutable' : 'identity',
-  ]);
-  return { ...Object.fromEntries(rules), ...(schema.at('labels').type === 'map' ? { labels: 'merged' } : {}) };
+  const rules = mapMembers(desired, (_, key) => (key in fields || REVISING.includes(key) ? 'mutable' : 'identity'));
+  return schema.at('labels').type === 'map' ? { ...rules, labels: 'merged' } : rules;
 }
