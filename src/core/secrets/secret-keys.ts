@@ -42,8 +42,8 @@ const NAMING_FIELD = /^secretVersionFor[A-Z]|^(customerManaged|controlPlaneDisk|
 
 const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
 const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
-/** Matches a string that contains a URL with a password, or a PEM private key. */
-const CREDENTIAL_TEXT = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@|-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
+const URL_PASSWORD = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@/;
+const PRIVATE_KEY = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
 /**
  * Matches `password=...` in a one-line connection string. In a string of several lines, those words are mostly code.
  */
@@ -131,7 +131,12 @@ export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolea
 
 /** Whether the text is secret under any name: a URL with a password, or as a list's element `--db-password=x`. */
 export function hasSecretForm(text: string, isElement: boolean): boolean {
-  return CREDENTIAL_TEXT.test(text) || INLINE_PASSWORD.test(text) || (isElement && isSecretPairText(text));
+  return hasPassword(text) || PRIVATE_KEY.test(text) || (isElement && isSecretPairText(text));
+}
+
+/** Whether the text has a URL or a connection string with a password. */
+export function hasPassword(text: string): boolean {
+  return URL_PASSWORD.test(text) || INLINE_PASSWORD.test(text);
 }
 
 /**

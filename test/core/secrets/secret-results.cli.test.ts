@@ -237,6 +237,28 @@ describe('which results are secret', () => {
     expect(await liveVariable(cloud)).toBe(`a-${TEXT}`);
   });
 
+  it.each([
+    `db://app:${SECOND}@{{ env.DB_USER }}`,
+    `db://app:${SECOND}@{{ env.DB_USER | secret }}`,
+    `db://app:${SECOND}@{{ steps.old.resource.uri | secret }}`,
+    `db://{{ env.DB_USER }}:${SECOND}@{{ steps.old.resource.uri }}`,
+    `db://{{ env.DB_USER | secret }}:${SECOND}@db`,
+    `host={{ steps.old.resource.uri | upper | secret }} password=${SECOND}`,
+  ])('a written password is not stored with the plan: %s', async (value) => {
+    expect(await leaksOfApply(await besideOld(service({ DSN: value })))).toEqual([]);
+  });
+
+  it.each([
+    'db://app:{{ WORD }}@db',
+
+    'host=db password={{ WORD }}',
+    '-----BEGIN PRIVATE KEY-----\n{{ WORD }}',
+  ])('a plan is stored if only the text around a secret is written: %j', async (value) => {
+    const cloud = await besideOld(service({ DSN: value.replace('WORD', 'steps.old.resource.description | secret') }));
+    const { plan } = await cloud.plan();
+    expectExit(await cloud.run(['apply', '--confirm', String(plan.digest)]), 0);
+  });
+
   it('a host beside a password stays public', async () => {
     const cloud = await besideOld(service({ DSN: `db://app:{{ ${VARIABLE} }}@{{ steps.old.resource.uri }}` }));
     const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
