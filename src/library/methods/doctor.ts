@@ -38,13 +38,13 @@ export async function doctor(call: Call, { nodeVersion }: { readonly nodeVersion
   return { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
 }
 
-/** As in bin/infra.js. */
+/** The pipelines that earlier releases wrote run on Node 22 or 24. bin/infra.js accepts the same. */
 const OLDEST_NODE = 22;
 
 function checkNode(node: string): DoctorCheck {
   return Number.parseInt(node, 10) >= OLDEST_NODE
     ? ok('node', node)
-    : failed('node', diagnostic('USAGE', `Node ${node} is older than ${OLDEST_NODE}.`));
+    : failed('node', diagnostic('USAGE', `infra needs Node 26 or later; this is Node ${node}.`));
 }
 
 function checkLog(call: Call, workspace: Workspace): Promise<readonly DoctorCheck[]> {
