@@ -9,8 +9,8 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
  * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node does not know
- * `?raw` and `import.meta.glob`. `besides` has further files for the bundle's folder, by name. `alias` maps an import to another file.
- * `plugins` are further plugins of the bundler.
+ * `?raw` and `import.meta.glob`. `besides` has further files for the bundle's folder, by name. `alias` maps an import
+ * to another file. `plugins` are further plugins of the bundler.
  */
 export async function loadSource(text, checkout = root, besides = {}, alias = {}, plugins = []) {
   const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));

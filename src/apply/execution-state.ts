@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events';
-import { firstOf } from '../core/abort-signals.ts';
 import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome, PlanStep } from '../core/documents/plan.ts';
@@ -107,7 +106,7 @@ export function startExecution(request: ExecutionRequest): Execution {
   let opened = { at: Number.NEGATIVE_INFINITY, writes: 0 };
   const written: StepRun[] = [];
   const abort = withTimeLimit(settings.abort, settings.timeoutMs);
-  const stop = firstOf(settings.stop, abort);
+  const stop = AbortSignal.any([settings.stop, abort]);
   // Every waiting step adds a listener to `stop`, so turn off Node's warning about many listeners.
   setMaxListeners(0, stop, abort, settings.stop);
   return {

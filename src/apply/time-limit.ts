@@ -25,7 +25,7 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /**
  * Returns a signal that aborts when `signal` does, or with a TimeoutError after `ms` (null: no limit). It avoids
- * `AbortSignal.any`, because Node may garbage-collect the timeout signal, which then never fires.
+ * `AbortSignal.timeout`, because early releases of Node 22 garbage-collect such a timeout, which then never fires.
  */
 export function withTimeLimit(signal: AbortSignal, ms: number | null): AbortSignal {
   if (ms === null || signal.aborted) return signal;

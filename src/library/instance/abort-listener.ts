@@ -3,7 +3,7 @@ import type { Caller } from '../caller.ts';
 
 /** Makes a program's `signal` act as the first Ctrl-C does on the command line. Throws DiagnosticError (INTERRUPTED). */
 export class AbortListener {
-  /** Kept, because Node may garbage-collect a timeout signal that only `AbortSignal.any` refers to. */
+  /** Kept, because early releases of Node 22 garbage-collect a timeout signal that only `AbortSignal.any` refers to. */
   readonly #signal: AbortSignal;
   /** Takes the listeners. On a signal that eleven calls share, they would make Node print a warning. */
   readonly #follower: AbortSignal;

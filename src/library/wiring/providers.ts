@@ -1,6 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { setMaxListeners } from 'node:events';
-import { firstOf } from '../../core/abort-signals.ts';
 import { CLOUD_NAMES, type CloudName, isCloudName } from '../../core/cloud-names.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/steps/action-spec.ts';
@@ -76,9 +74,7 @@ export async function withReaders<T>(
   body: (readers: Readers) => Promise<T>,
 ): Promise<T> {
   const interrupts = call.listenForInterrupts(false);
-  // A run's deadline is joined once for each stack.
-  setMaxListeners(0, interrupts.abort, call.deadline);
-  const signal = firstOf(interrupts.abort, call.deadline);
+  const signal = AbortSignal.any([interrupts.abort, call.deadline]);
   const context = { call, workspace, playbooks, mayWrite: false, readOnly: true, signal };
   const { byName, named, close } = cloudsOf(context);
   const opened = new Map<string, Promise<OpenedInventory>>();

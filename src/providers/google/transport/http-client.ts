@@ -1,6 +1,5 @@
 import { setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { firstOf } from '../../../core/abort-signals.ts';
 import { sentence } from '../../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isGoogleHost } from '../../../core/steps/service-short-names.ts';
@@ -76,7 +75,9 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const stallOf = once((_quota: string) => new Stall());
   const reportWait = waitReporter(options.onWait, timing);
   const numbers = new ProjectNumbers(send);
-  const orRunsSignal = once((dropped: AbortSignal) => (options.signal ? firstOf(options.signal, dropped) : dropped));
+  const orRunsSignal = once((dropped: AbortSignal) =>
+    options.signal ? AbortSignal.any([options.signal, dropped]) : dropped,
+  );
   const sendAttempt = withQuotaOnDemand(options, sendOnce);
   let isInstant = false;
   let openCalls = 0;
