@@ -271,7 +271,8 @@ function inUse({ id, state, resource }: Version, target: Target, warnings: Diagn
   const etag = textAt(resource, 'etag') || null;
   const whyUnsent = ({ field }: InputEdit) => (/^(generate|data)\b/.test(field) ? NEXT_VERSION : null);
   const actual = displayObject(desired);
-  const evidence = () => ({ live: omit(actual, ['generate', 'data']) });
+  const roleOf = ({ field }: InputEdit) => (field === 'revision' ? 'steering' : undefined);
+  const evidence = () => ({ live: omit(actual, ['generate', 'data']), roleOf });
   return found(target, resource, { id, state, etag, actual, warnings: [...warnings, ...notes], evidence, whyUnsent });
 }
 

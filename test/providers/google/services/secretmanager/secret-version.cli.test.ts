@@ -61,6 +61,13 @@ it('adds a version for a new revision alone, and updates its users in the same p
   expect((await applySteps(cloud, [secret, version({}, { revision: '2' }), user])).writes).toEqual([]);
 });
 
+it('keeps its version if the revision is removed, and leaves no open edit', async () => {
+  const cloud = await openWith(version({ revision: 2 }));
+  expect(codesOf(stepAt(await planSteps(cloud, [secret, version()]), 'v').diagnostics)).toEqual([]);
+  expect((await applySteps(cloud, [secret, version()])).writes).toEqual([]);
+  expectExit(await cloud.drift(), 0);
+});
+
 it('takes over the newest enabled version, and is blocked if all are disabled', async () => {
   const cloud = await openWith();
   await addByHand(cloud);
