@@ -368,7 +368,7 @@ function keepLiveValues(block: BlockedStep, isMeant: (path: string) => boolean):
   for (const { path, actual } of leaves.filter((leaf) => isMeant(leaf.path))) {
     const [, name, stack] =
       /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(String(actual).replace(/^userAccount:aje0*/, '')) ?? '') ?? [];
-    if (['name', 'subject', 'groupKey.id'].includes(path) && name !== undefined)
+    if (['name', 'subject', 'external_subject_id', 'groupKey.id'].includes(path) && name !== undefined)
       Object.assign(resource, { name, isShared: stack === 'all' });
     else if (path === 'network_id' && step?.diff['hosts'] !== undefined) keepLiveHosts(resource, step);
     else if (['network_id', 'dns_zone_id'].includes(path) && !isSpoke(resource.kind))
