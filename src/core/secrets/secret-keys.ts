@@ -42,12 +42,12 @@ const NAMING_FIELD = /^secretVersionFor[A-Z]|^(customerManaged|controlPlaneDisk|
 
 const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
 const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
-const URL_PASSWORD = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@/;
+const URL_PASSWORD = /:\/\/[^\s:/@]*:(?![$%{<])([^\s/@]+)@/;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
 /**
  * Matches `password=...` in a one-line connection string. In a string of several lines, those words are mostly code.
  */
-const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=[^\s$%{<'"]/i;
+const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=([^\s$%{<'"][^\s;&]*)/i;
 /**
  * A name and a value in one list element: `--db-password=x`, `X-Api-Key: x`. A value such as `$X` does not match,
  * because it only refers to a variable.
@@ -131,12 +131,12 @@ export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolea
 
 /** Whether the text is secret under any name: a URL with a password, or as a list's element `--db-password=x`. */
 export function hasSecretForm(text: string, isElement: boolean): boolean {
-  return hasPassword(text) || PRIVATE_KEY.test(text) || (isElement && isSecretPairText(text));
+  return passwordIn(text) !== undefined || PRIVATE_KEY.test(text) || (isElement && isSecretPairText(text));
 }
 
-/** Whether the text has a URL or a connection string with a password. */
-export function hasPassword(text: string): boolean {
-  return URL_PASSWORD.test(text) || INLINE_PASSWORD.test(text);
+/** The password of a URL or a connection string in the text. */
+export function passwordIn(text: string): string | undefined {
+  return (URL_PASSWORD.exec(text) ?? INLINE_PASSWORD.exec(text))?.[1];
 }
 
 /**

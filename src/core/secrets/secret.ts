@@ -114,12 +114,12 @@ export class Secret {
   }
 
   /**
-   * The value with a blank for each result, such as a URL without its password. It may still be secret, so it is only
-   * for finding the resources that it names. Null if its template can't do without the results.
+   * The value with `blank` for each result, such as a URL without its password. It may still be secret, so it is only
+   * for searching. Null if its template can't do without the results.
    */
-  outline(): Json {
+  outline(blank = ''): Json {
     try {
-      return this.#read(() => '') ?? null;
+      return this.#read(() => blank) ?? null;
     } catch (error) {
       if (error instanceof DiagnosticError) return null;
       throw error;

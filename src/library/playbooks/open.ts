@@ -12,7 +12,7 @@ import {
   readPlaybookFiles,
   storableSource,
 } from '../../playbook/files/playbook-files.ts';
-import { secretPlaceText } from '../../playbook/files/written-out-secrets.ts';
+import { passwordsBeside, secretPlaceText } from '../../playbook/files/written-out-secrets.ts';
 import { writtenTokens } from '../../playbook/secrets/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import { missingPlaybookHint } from '../hints/missing-playbook.ts';
@@ -153,7 +153,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));
   if (mayWrite) notices.push(...localLogWarning(host, workspace, options.emulator));
   const tokens = writtenTokens(playbook.steps, tokenOf);
-  const storable = storableSource(source, playbook, tokens);
+  const storable = storableSource(source, playbook, new Set([...tokens, ...passwordsBeside(config.env, playbook)]));
   const opensFiles = RUNS_STEPS.has(command) && command !== 'destroy' && !flags.untrusted;
   const allowedFolders = allowedFoldersOf(call, config);
   const access = { catalogues, files: source.files, allowedFolders, tokens };

@@ -1,11 +1,12 @@
 import { basename } from 'node:path';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { containsSecret, isSensitiveKey } from '../../core/secrets/redaction.ts';
-import { isNamedLikeSecret, isPublicText, isSecretField } from '../../core/secrets/secret-keys.ts';
+import { isNamedLikeSecret, isPublicText, isSecretField, passwordIn } from '../../core/secrets/secret-keys.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { eachLeaf } from '../../core/value-paths.ts';
+import { NO_SECRET } from '../../core/values/readable-unknowns.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
-import { once } from '../../core/values/value.ts';
+import { type JsonObject, once } from '../../core/values/value.ts';
 
 /** A YAML key whose value is neither a template nor empty, and the start of that value. */
 const MEMBER =
@@ -59,6 +60,16 @@ export function spelledSecret(
   const suspect = suspects.length === 0 ? undefined : suspects.find(secretAmong(suspects, playbook));
   if (suspect !== undefined) return { path: suspect.path, line: suspect.line };
   return writtenSecret(playbook) ?? setInSkippedSecret(files, ofSets, playbook);
+}
+
+/**
+ * The passwords in the steps' secrets that no variable of `env` has. They may be written out although their secret names
+ * another source, as `db://app:word@{{ env.HOST }}` does.
+ */
+export function passwordsBeside(env: JsonObject, { steps }: Playbook): readonly string[] {
+  const secrets = steps.flatMap((step) => [...(step.secrets?.values() ?? [])]);
+  const passwords = secrets.flatMap((secret) => passwordIn(String(secret.outline(NO_SECRET))) ?? []);
+  return passwords.filter((password) => !Object.values(env).some((value) => String(value).includes(password)));
 }
 
 /** A `--set` that a field such as `password` reads. The loader recognises that secret only in a step that runs. */

@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
-import { hasPassword } from '../../core/secrets/secret-keys.ts';
 import { isPlaceKey } from '../../core/steps/common-keys.ts';
 import {
   flattened,
@@ -13,7 +12,6 @@ import {
 } from '../../core/steps/result-sources.ts';
 import { elementName, mapLeaves } from '../../core/value-paths.ts';
 import { withDeclared } from '../../core/values/declared-results.ts';
-import { NO_SECRET } from '../../core/values/readable-unknowns.ts';
 import {
   isKnown,
   type Json,
@@ -474,9 +472,6 @@ export class Renderer implements Scope {
   #template(written: string, isUsedWhole: boolean): Rendered {
     const text = this.speltOut(written);
     const template = this.#context.variables.compiler.compile(text);
-    // In `db://app:word@{{ env.HOST }}`, the secret's sources name the variable, and not the written password.
-    const around = template.parts.map((part) => (typeof part === 'string' ? part : NO_SECRET)).join('');
-    if (!this.isProse && hasPassword(around)) this.#context.variables.noteWrittenSecret();
     try {
       const value = evaluateTemplate(template, this);
       if (value === OMITTED) return value;

@@ -243,13 +243,29 @@ describe('which results are secret', () => {
     `db://app:${SECOND}@{{ steps.old.resource.uri | secret }}`,
     `db://{{ env.DB_USER }}:${SECOND}@{{ steps.old.resource.uri }}`,
     `db://{{ env.DB_USER | secret }}:${SECOND}@db`,
+    `{{ 'db://%s:${SECOND}@db' | format(env.DB_USER) }}`,
+    `{{ 'db://app:${SECOND}@' ~ env.DB_USER }}`,
     `host={{ steps.old.resource.uri | upper | secret }} password=${SECOND}`,
   ])('a written password is not stored with the plan: %s', async (value) => {
     expect(await leaksOfApply(await besideOld(service({ DSN: value })))).toEqual([]);
   });
 
+  it('a password from --set beside a variable is neither stored nor repeated', async () => {
+    const cloud = await besideOld(service({ DSN: 'db://app:{{ workload.word }}@{{ env.DB_USER }}' }));
+    const ended = await cloud.run(['plan', 'playbook.yaml', '--set', `word=${SECOND}`], { DB_USER: 'app' });
+    expectExit(ended, 0);
+    expect(leaksOf([SECOND], { stdout: ended.stdout, ...filesBelow(`${cloud.folder}/.infra`) })).toEqual([]);
+  });
+
+  it("a plan is stored although a variable's password happens to be a word of the playbook", async () => {
+    const cloud = await besideOld(service({ DSN: 'postgres://app:{{ env.DB_USER | secret }}@db' }));
+    const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], { DB_USER: 'postgres' });
+    expectExit(await cloud.run(['apply', '--confirm', JSON.parse(stdout).digest], { DB_USER: 'postgres' }), 0);
+  });
+
   it.each([
     'db://app:{{ WORD }}@db',
+    'db://app:a-{{ WORD }}@db',
 
     'host=db password={{ WORD }}',
     '-----BEGIN PRIVATE KEY-----\n{{ WORD }}',
