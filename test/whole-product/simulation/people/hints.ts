@@ -373,7 +373,9 @@ function keepLiveValues(block: BlockedStep, isMeant: (path: string) => boolean):
     else if (path === 'network_id' && step?.diff['hosts'] !== undefined) keepLiveHosts(resource, step);
     else if (['network_id', 'dns_zone_id'].includes(path) && !isSpoke(resource.kind))
       useParent(block, resource, String(actual));
-    else resource.edits[`input.${path}`] = actual ?? undefined;
+    // An account that was made again is no edit of the step, so the team goes on to the next remedy.
+    else if (path !== 'service_account_id' || !('robot' in resource.needs))
+      resource.edits[`input.${path}`] = actual ?? undefined;
   }
 }
 
