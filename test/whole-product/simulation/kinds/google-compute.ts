@@ -1,5 +1,6 @@
 import { google, PROJECT, PROJECT_ID, REGION, ZONE } from './google-kind.ts';
 import {
+  at,
   byHand,
   DESCRIPTION,
   fixed,
@@ -16,6 +17,8 @@ const GLOBAL = `${PROJECT}/global`;
 const REGIONAL = `${PROJECT}/regions/${REGION}`;
 const ZONAL = `${PROJECT}/zones/${ZONE}`;
 const FIXED_DESCRIPTION = fixed('description', 'first', 'second');
+/** Google holds a machine's type as a link, whatever form it was given in. */
+const machineTypeLink = (type: string) => `https://www.googleapis.com/compute/v1/${ZONAL}/machineTypes/${type}`;
 const BOOT_DISK = {
   boot: true,
   autoDelete: true,
@@ -221,7 +224,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       keys: { allow_restart: true },
       mutableFields: [
         ...labels(),
-        mutable('machineType', 'e2-small', 'e2-medium', 'e2-micro'),
+        at('machineType', mutable('machineType', 'e2-small', 'e2-medium', 'e2-micro'), machineTypeLink),
         mutable('tags.items', ['web'], ['web', 'ssh']),
         byHand('metadata.items', [{ key: 'ssh-keys', value: `guest:ssh-ed25519 ${'A'.repeat(68)} guest` }]),
       ],
