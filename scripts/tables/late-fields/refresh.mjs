@@ -28,6 +28,7 @@ const RELEASES = {
   '0.15.0': '1035091',
   '0.16.0': '9fdc79b',
   '0.17.0': '508716c',
+  '0.18.0': 'c1c90ef',
 };
 
 function exportsOf(folder) {
