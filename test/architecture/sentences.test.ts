@@ -7,7 +7,7 @@ import { API, type Type } from 'typescript/sync';
 import { afterAll, expect, test } from 'vitest';
 
 /** Their texts are hashed, or are written to a playbook. */
-const WITH_PLAIN_URNS = ['core/news/nightly-report.ts', 'plan/digest/frozen-phrases.ts', 'verbs/import/terraform.ts'];
+const WITH_PLAIN_URNS = ['core/news/nightly-report.ts', 'verbs/import/terraform.ts'];
 
 /** These compare the parts themselves. */
 const ON_PURPOSE = [
