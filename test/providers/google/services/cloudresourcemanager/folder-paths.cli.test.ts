@@ -232,14 +232,12 @@ describe("a folder below another playbook's folder", () => {
     expect((await carryOut(cloud, 'destroy', 'teams.yaml')).summary).toMatchObject({ delete: 3 });
   });
 
-  it.each([`${URN}folders/by-display-name/dev/shop`, `${URN}${ORG}/dev/shop`])('is also named %s', async (alias) => {
+  it('is spared by the URN of its offline plan, which drift refuses as unknown', async () => {
     const cloud = await twoPlaybooks();
     await carryOut(cloud, 'apply', 'envs.yaml', 'teams.yaml');
-    const urn = `${URN}${cloud.folderNamed('dev').name}/shop`;
-    expect(stepAt((await cloud.planOf('teams.yaml', '--target', alias)).plan, 'team').change).toBe('none');
-    expect((await jsonOfSuccess(cloud, 'drift', 'teams.yaml', '--target', alias)).resources).toMatchObject([{ urn }]);
-    expect((await cloud.run(['why', alias, '-v'])).stdout).toContain(urn);
-    expect((await cloud.run(['forget', alias, '-v'])).stdout).toContain(urn);
+    const words = ['teams.yaml', '--exclude', `${URN}folders/by-display-name/dev/shop`];
+    expect((await jsonOfSuccess(cloud, 'destroy', ...words)).summary).toMatchObject({ delete: 2 });
+    expectExit(await cloud.run(['drift', ...words]), 3);
   });
 
   it("is found in a fact of NoETL, which has the path in place of its parent's id", async () => {
@@ -293,7 +291,7 @@ describe("a folder below another playbook's folder", () => {
   });
 });
 
-it('forgets neither of two folders that a path may mean, unless the log has one under that path', async () => {
+it('forgets a folder by its path only if the log has it under that path', async () => {
   const folders = ['dev', 'prod'].map((displayName, at) => ({ id: `1${at}`, displayName, parent: ORG }));
   const cloud = await openCloudInside({ seed: { ...SEED, folders } });
   const shops = folders.map(({ id }) => folder(`in_${id}`, { parent: `folders/${id}`, display_name: 'shop' }));
