@@ -3,6 +3,8 @@ import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSy
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { VERSION } from '../../../../src/library/version.ts';
+import { parseProjectConfig } from '../../../../src/playbook/config/project.ts';
 import { FORGES } from '../../../support/ci/forge.ts';
 import { edit, initialised, planAndApply, succeed } from '../../../support/ci/repository.ts';
 import { infraInside, runInfra } from '../../../support/program/cli-host.ts';
@@ -39,6 +41,15 @@ test.each([
   await succeed(`fmt --check ${playbook} infra.yaml`, { cwd });
   await planAndApply(`${playbook} --emulator`, { cwd });
   await succeed(`plan ${playbook} --emulator --detailed-exitcode`, { cwd });
+});
+
+test.each(['init', 'init --provider yandex', 'init --ci github'])('%s requires its own release', async (line) => {
+  await succeed(line, { cwd });
+  expect(parse(read('infra.yaml')).requires).toBe(`>=${VERSION}`);
+  const codesIn = async (version: string) =>
+    (await parseProjectConfig('infra.yaml', read('infra.yaml'), { version })).diagnostics.map(({ code }) => code);
+  expect(await codesIn('0.0.0-earlier')).toEqual(['OTHER_RELEASE']);
+  expect(await codesIn('99.0.0')).toEqual([]);
 });
 
 test("the playbook's line for a disposable dev lets one destroy delete dev's project, and not prod's", async () => {

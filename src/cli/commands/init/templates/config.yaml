@@ -1,5 +1,8 @@
 # Settings for the playbooks in this folder and below. Credentials never go here.
 
+# The releases of infra that may work here. Raise it when you upgrade.
+requires: ">=__release__"
+
 # A stack owns what the playbooks create with its values: infra plan --stack dev
 # Repositories that share one log need distinct stacks, such as shop-prod and blog-prod.
 stacks:
