@@ -6,6 +6,7 @@ import type { Json } from '../core/values/value.ts';
 import type { FileLog, FileLogOptions } from './file/file-log.ts';
 import { historyRow } from './history.ts';
 import { hasOtherRows } from './problems.ts';
+import { refuseNewerLog } from './rows/format.ts';
 import { readTail } from './rows/hash-chain.ts';
 import { bytesOf, type Line, type LogFile, linesIn } from './rows/lines.ts';
 import { losslessText } from './rows/lossless-json.ts';
@@ -43,6 +44,7 @@ const SEGMENT_BYTES = 1 << 20;
 export async function copyLog(from: ChainedLog, to: CopyTarget, options: CopyOptions): Promise<CopyReport> {
   const { rows, diagnostics } = await from.walk(null);
   throwErrors(diagnostics);
+  await refuseNewerLog(to);
   const report = await from.withFile(null, async (file) => {
     const source = wholeRowsOf(file);
     const warnings = await inspect(source, options);

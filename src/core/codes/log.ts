@@ -6,6 +6,11 @@ export const LOG = {
     "The event log can't be read",
     "A line of the log is broken, the file holds only a part of a log, or the log's server refused the read.",
   ),
+  LOG_TOO_NEW: entry(
+    'refused',
+    'The event log needs a newer release of infra',
+    'A newer release has written rows in a format that this one does not know. This release could misread what each stack owns, so it does not use the log, and leaves it unchanged.',
+  ),
   LOG_WRITE: entry(
     'provider',
     "The event log can't be written",

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 27;
+export const CHECKPOINT_FORMAT = 28;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;

@@ -4,6 +4,7 @@ import type { LogState } from '../event-log.ts';
 import { LogFold } from '../fold/fold-log.ts';
 import { historyRow, type InspectableLog } from '../history.ts';
 import { refuseWriting } from '../problems.ts';
+import { NewerRow } from '../rows/format.ts';
 import { type ParsedRow, parseRow, type ReadOptions, RowWarnings, SKIP_INVALID, whyBroken } from '../rows/read-log.ts';
 import { eachPage } from './ehdb-pages.ts';
 import { EHDB_LIMITS, type EhdbServer } from './ehdb-transport.ts';
@@ -61,6 +62,7 @@ async function eachRow(
       try {
         row = parseRow(record, server);
       } catch (error) {
+        if (error instanceof NewerRow) throw error.refusal(endpoint.href);
         warnings.skipped += 1;
         if (skipInvalid) continue;
         throw failure('LOG_INVALID', `Row ${number} of ${endpoint} is broken: ${whyBroken(error)}.`, SKIP_INVALID);

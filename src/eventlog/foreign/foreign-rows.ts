@@ -1,5 +1,6 @@
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
 import { foldFacts, type OwnershipModel } from '../../core/log/fold.ts';
+import { refuseNewerRow } from '../rows/format.ts';
 import {
   integerOf,
   isLosslessObject,
@@ -116,6 +117,8 @@ function strictFactIn(record: LosslessJson, left: Leftovers): ProviderFact | nul
 function search(value: LosslessJson | undefined, depth: number, left: Leftovers): ProviderFact | null {
   if (typeof value === 'string' && FACT_AS_TEXT.test(value)) left.hasText = true;
   if (depth > MAX_DEPTH || typeof value !== 'object' || value === null) return null;
+  // Another tool's event may wrap a row of ours.
+  refuseNewerRow(value);
   const members = value as LosslessObject;
   const here = acceptFact(members['provider_fact']);
   if (here !== null) return here;

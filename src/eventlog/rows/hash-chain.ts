@@ -1,6 +1,7 @@
 import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
+import { refuseNewerLine } from './format.ts';
 import { bytesOf, eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';
 import { sequenceIn } from './lossless-json.ts';
 
@@ -33,7 +34,10 @@ export interface ChainReport {
 /** Walks the chain from the first row. Other tools' unsealed lines are links too. `head` is `<sequence>:<hash>`. */
 export async function walkChain(file: LogFile, head: string | null = null): Promise<ChainReport> {
   const chain = new ChainWalk(head);
-  await eachLine(file, (line) => chain.add(line));
+  await eachLine(file, (line) => {
+    refuseNewerLine(line, file.path);
+    chain.add(line);
+  });
   return chain.report;
 }
 
@@ -103,10 +107,11 @@ export interface Tail {
   torn: Line | null;
 }
 
-/** With `isStrict`, a last line that is terminated but not JSON throws DiagnosticError (LOG_INVALID). */
+/** With `isStrict`, throws DiagnosticError if the last line has a higher format, or is terminated but not JSON. */
 export function readTail(file: LogFile, isStrict: boolean): Tail {
   const tail: Tail = { sequence: 0, prev: FIRST_PREV, lastRow: null, torn: null };
   for (const line of linesFromEnd(file)) {
+    if (isStrict) refuseNewerLine(line, file.path);
     const sequence = sequenceIn(line);
     if (sequence === undefined && !line.terminated) tail.torn = line;
     else if (tail.lastRow === null) {

@@ -5,6 +5,7 @@ import { eachDocumentRow, wrapsRows } from '../foreign/document.ts';
 import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from '../foreign/foreign-rows.ts';
 import { Coverage, NotALog, wrappedRecords } from '../foreign/replies.ts';
 import { UnreadableLog } from '../problems.ts';
+import { NewerRow, refuseNewerLine, refuseNewerRow } from './format.ts';
 import { isTorn, startsOurLog } from './hash-chain.ts';
 import { bytesOf, eachLine, type Line, type LinePlace, type LogFile, lineOf, type OnLine } from './lines.ts';
 import { isLosslessObject, type LosslessJson, parseLossless, sequenceIn, tryParse } from './lossless-json.ts';
@@ -28,16 +29,23 @@ export interface ParsedRow {
   readonly entry: Entry;
 }
 
-/** Throws an Error if the row is invalid. */
+/** Throws NewerRow, or an Error if the row is invalid. */
 export function parseRow(json: LosslessJson, { mapForeign }: ReadOptions): ParsedRow {
+  refuseNewerRow(json);
   return { json, entry: isOwnRow(json) ? ownEntry(json, exportedFact) : foreignEntry(json, mapForeign) };
 }
 
-/** The row of a line, or the rows that it wraps. Throws an Error if one is invalid. */
+/** The row of a line, or the rows that it wraps. Throws as `parseRow` does. */
 export function parseRows(line: Line, options: ReadOptions): readonly ParsedRow[] {
   const value = parseLossless(bytesOf(line).toString());
-  const wrapped = isOwnRow(value) ? null : wrappedRecords(value);
-  return (wrapped ?? [value]).map((json) => parseRow(json, options));
+  return (wrappedRows(value) ?? [value]).map((json) => parseRow(json, options));
+}
+
+function wrappedRows(value: LosslessJson): readonly LosslessJson[] | null {
+  if (isOwnRow(value)) return null;
+  // A row of another format may look like a reply.
+  refuseNewerRow(value);
+  return wrappedRecords(value);
 }
 
 /** One pass over a log file of any accepted shape. It collects warnings on the way. */
@@ -70,6 +78,7 @@ export class RowReader {
   #eachLine(onLine: OnLine, from?: LinePlace): Promise<LinePlace> {
     let isFirst = from === undefined;
     const checked: OnLine = (line) => {
+      if (isFirst) refuseNewerLine(line, this.#file.path);
       if (isFirst && isTorn(line) && !startsOurLog(line))
         throw new UnreadableLog(this.#file.path, null, 'it holds no whole row', CHECK_SOURCE);
       isFirst = false;
@@ -97,7 +106,7 @@ export class RowReader {
     const bytes = bytesOf(line);
     try {
       const value = parseLossless(bytes.toString());
-      const wrapped = isOwnRow(value) ? null : wrappedRecords(value);
+      const wrapped = wrappedRows(value);
       const rows = (wrapped ?? [value]).map((json) => parseRow(json, this.#options));
       if (!isUtf8(bytes) && rows.some(({ entry }) => entry.item.kind === 'fact'))
         throw new Error('it is not UTF-8 text');
@@ -108,6 +117,8 @@ export class RowReader {
       for (const { entry } of rows) this.#warnings.add(entry, line.number);
       return rows;
     } catch (error) {
+      if (error instanceof NewerRow) throw error.refusal(this.#file.path);
+      refuseNewerLine(line, this.#file.path);
       const broken = (why: string, hint: string) => new UnreadableLog(this.#file.path, line.number, why, hint);
       if (error instanceof NotALog) throw broken(error.message, CHECK_SOURCE);
       if (isTorn(line)) this.#tornBytes = bytes.length;

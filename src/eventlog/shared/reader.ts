@@ -1,7 +1,9 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Lease } from '../leases/lease.ts';
+import { refuseNewerLine } from '../rows/format.ts';
 import { FIRST_PREV } from '../rows/hash-chain.ts';
+import { linesIn } from '../rows/lines.ts';
 import type { ReadOptions } from '../rows/read-log.ts';
 import type { Listed } from '../stores/object-store.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
@@ -155,6 +157,8 @@ export class SegmentReader {
   async #checkpointOfThisLog(listed: Listed): Promise<{ snapshot: Snapshot; lastSegment: Buffer } | Damage> {
     const name = segmentName(segmentOfCheckpoint(listed.name));
     const [snapshot, bytes] = await Promise.all([readCheckpoint(this.#store, listed), this.#store.get(name)]);
+    // A checkpoint ends with rows of the release that wrote it.
+    if (bytes !== null) for (const line of linesIn(bytes)) refuseNewerLine(line, this.#store.url);
     if (typeof snapshot === 'string') return snapshot;
     if (bytes !== null)
       return sha256Hex(bytes) === snapshot.head.checksum ? { snapshot, lastSegment: bytes } : 'altered';

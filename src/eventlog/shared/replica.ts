@@ -4,6 +4,7 @@ import type { Follower, LogState } from '../event-log.ts';
 import type { FoldContents } from '../fold/fold-log.ts';
 import { foldLeaseRow, type Lease } from '../leases/lease.ts';
 import { UnreadableLog } from '../problems.ts';
+import { NewerRow, refuseNewerLine } from '../rows/format.ts';
 import { brokenChain, ChainWalk, FIRST_PREV } from '../rows/hash-chain.ts';
 import { bytesOf, type Line, linesIn } from '../rows/lines.ts';
 import { sequenceIn, tryParse } from '../rows/lossless-json.ts';
@@ -82,9 +83,10 @@ export class Replica {
     this.#digests = new Map(from?.digests);
   }
 
-  /** Takes the next segment. Throws BrokenLog, and changes nothing, if it does not continue the chain. */
+  /** Takes the next segment. Throws, and changes nothing, if it has a higher format or does not continue the chain. */
   add(bytes: Buffer, ageMs = 0, isOwn = false): void {
     const lines = linesIn(bytes, this.head.lines);
+    for (const line of lines) refuseNewerLine(line, this.#url);
     this.head = this.#headAfter(bytes, lines);
     const place = { segment: this.head.segment, renewedAt: performance.now() - ageMs };
     const hasLeases = bytes.includes(LEASE_TYPE);
@@ -137,6 +139,7 @@ export class Replica {
     try {
       return parseRows(line, this.#options);
     } catch (error) {
+      if (error instanceof NewerRow) throw error.refusal(this.#url);
       if (!this.#options.skipInvalid) throw new UnreadableLog(this.#url, line.number, whyBroken(error), SKIP_INVALID);
       this.#warnings.skipped += 1;
       return [];

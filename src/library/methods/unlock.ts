@@ -3,6 +3,7 @@ import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { describeLease, type Lease } from '../../eventlog/leases/lease.ts';
 import { listLocks, removeLock } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
+import { refuseNewerLog } from '../../eventlog/rows/format.ts';
 import type { Call } from '../run/call.ts';
 import { removeLeftCopies } from '../system/leftover-temp-files.ts';
 import { type OpenedLogs, withLog } from '../wiring/logs.ts';
@@ -18,9 +19,12 @@ interface Unlocked {
 
 export async function unlock(call: Call, { id }: { readonly id: string }): Promise<Unlocked> {
   const workspace = await openWorkspace(call, { mustWrite: true });
-  return withLog(call, workspace, (log) =>
-    'breakLease' in log ? breakLease(log, id, call.flags.force) : removeLockFile(call, dirname(log.url), id),
-  );
+  return withLog(call, workspace, async (log) => {
+    if ('breakLease' in log) return breakLease(log, id, call.flags.force);
+    // The locks of a newer release may follow other rules.
+    await refuseNewerLog(log);
+    return removeLockFile(call, dirname(log.url), id);
+  });
 }
 
 async function removeLockFile({ host, flags }: Call, folder: string, id: string): Promise<Unlocked> {

@@ -108,7 +108,10 @@ const ROWS: Record<string, Shape> = {
   'stack.needs': { stack: text, needed: text, outputs: object, resources: z.record(text, texts) },
   'log.note': { note: text, detail: z.optional(json) },
 };
+const FORMAT =
+  'The format of the row. A row without this key has format 1, which this schema describes. infra refuses a log that has a higher one.';
 const ROW_KEYS = {
+  infra_format: z.optional(z.literal(1)).check(z.describe(FORMAT)),
   global_sequence: count,
   recorded_at: text,
   execution_id: executionId,
