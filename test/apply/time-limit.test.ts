@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test, vi } from 'vitest';
@@ -9,12 +10,14 @@ import { network, poll, UNSTATED } from '../providers/google/support/waiting.ts'
 import { until } from '../support/time-limits.ts';
 
 setFlagsFromString('--expose-gc');
-const collectGarbage: unknown = runInNewContext('gc');
+const collectGarbage: () => void = runInNewContext('gc');
 
 test('the limit fires after garbage collection when the signal only has a listener', async () => {
   const onAbort = vi.fn();
   withTimeLimit(new AbortController().signal, 60).addEventListener('abort', onAbort);
-  if (typeof collectGarbage === 'function') collectGarbage();
+  // A weak reference holds its target until the current task has ended.
+  await setImmediate();
+  collectGarbage();
   await until(() => onAbort.mock.calls.length > 0, 'the limit fires');
   expect(onAbort).toHaveBeenCalledOnce();
 });

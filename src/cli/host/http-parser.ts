@@ -2,7 +2,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { setFlagsFromString } from 'node:v8';
 
 /** V8 prints an error for a flag that it lacks, so other versions of Node are left alone. */
-const KNOWN_NODE = /^2[246]\./;
+const KNOWN_NODE = /^26\./;
 /** V8's own value. */
 const USUAL_BUDGET = 13_000_000;
 const LARGE_BUDGET = 2_000_000_000;

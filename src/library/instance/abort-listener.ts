@@ -3,15 +3,12 @@ import type { Caller } from '../caller.ts';
 
 /** Makes a program's `signal` act as the first Ctrl-C does on the command line. Throws DiagnosticError (INTERRUPTED). */
 export class AbortListener {
-  /** Kept, because early releases of Node 22 garbage-collect a timeout signal that only `AbortSignal.any` refers to. */
-  readonly #signal: AbortSignal;
   /** Takes the listeners. On a signal that eleven calls share, they would make Node print a warning. */
   readonly #follower: AbortSignal;
   readonly #disposers: (() => void)[] = [];
   #mayHaveWritten = false;
 
   constructor(signal = new AbortController().signal) {
-    this.#signal = signal;
     this.#follower = AbortSignal.any([signal]);
     this.requireWholeResult();
   }
@@ -42,7 +39,7 @@ export class AbortListener {
 
   /** Half a plan or half a drift check is no result. The report of an apply is one: it says which steps were done. */
   requireWholeResult(): void {
-    if (this.#signal.aborted && !this.#mayHaveWritten)
+    if (this.#follower.aborted && !this.#mayHaveWritten)
       throw failure('INTERRUPTED', 'The call was aborted by its signal. Nothing was changed.');
   }
 }

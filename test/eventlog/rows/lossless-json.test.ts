@@ -54,11 +54,7 @@ const numbers = fc.constantFrom(
   '0',
 );
 const PARTS = ['a', '\\', '"', SNOWFLAKE, `:${SNOWFLAKE},`, 'integer ', '\u2028', 'é'];
-const textsOf = (parts: readonly string[]) =>
-  fc.array(fc.constantFrom(...parts), { maxLength: 5 }).map((drawn) => JSON.stringify(drawn.join('')));
-const texts = textsOf(PARTS);
-/** After a key with a backslash, the `JSON.parse` of Node 24 may take another escaped key for that one. */
-const keys = textsOf(PARTS.filter((part) => part !== '\\'));
+const texts = fc.array(fc.constantFrom(...PARTS), { maxLength: 5 }).map((drawn) => JSON.stringify(drawn.join('')));
 const spaces = fc.constantFrom('', ' ', '\n', '\t ');
 const { value: values } = fc.letrec<{ value: string; list: string; map: string }>((tie) => ({
   value: fc.oneof({ depthSize: 'small' }, numbers, texts, tie('list'), tie('map')),
@@ -66,7 +62,7 @@ const { value: values } = fc.letrec<{ value: string; list: string; map: string }
     .tuple(spaces, fc.array(tie('value'), { maxLength: 4 }))
     .map(([space, items]) => `[${items.join(`${space},${space}`)}]`),
   map: fc
-    .tuple(spaces, fc.array(fc.tuple(keys, tie('value')), { maxLength: 4 }))
+    .tuple(spaces, fc.array(fc.tuple(texts, tie('value')), { maxLength: 4 }))
     .map(([space, items]) => `{${items.map(([key, item]) => `${key}${space}:${space}${item}`).join(',')}}`),
 }));
 
