@@ -28,11 +28,27 @@ outputs:
 runs:
   using: composite
   steps:
+    - name: Look for Node 26
+      id: node
+      shell: bash
+      run: |
+        if ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2> /dev/null; then
+          echo "path=$PATH" >> "$GITHUB_OUTPUT"
+        fi
+    - if: steps.node.outputs.path
+      uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+      # This job holds credentials, and another job may have written the cache.
+      with: { node-version: 26, package-manager-cache: false }
+      # That action runs yarn --version, and the repository's files could name another program as yarn.
+      env: { YARN_IGNORE_PATH: 1, COREPACK_ENABLE_PROJECT_SPEC: 0 }
     - name: Install infra
       shell: bash
       env:
         SOURCE: ${{ inputs.source }}
+        JOB_PATH: ${{ steps.node.outputs.path }}
       run: |
+        # Your later steps keep their own Node. Only this step and infra use the one that was set up above.
+        if [ -n "${JOB_PATH:-}" ]; then echo "$JOB_PATH" >> "$GITHUB_PATH"; fi
         prefix=$RUNNER_TEMP/infra
         rm -rf "${prefix:?}/bin/infra" "${prefix:?}/package"
         unpack() {
@@ -56,6 +72,12 @@ runs:
           # A folder, git, or a URL that needs npm's credentials. npm 12 takes the last two only when told to.
           npm_config_allow_remote=all npm_config_allow_git=all \
             npm install --global --ignore-scripts --prefix "$prefix" -- "$SOURCE"
+        fi
+        if [ -n "${JOB_PATH:-}" ]; then
+          program=$(realpath "$prefix/bin/infra")
+          rm "$prefix/bin/infra"
+          printf '#!/usr/bin/env bash\nexec %q %q "$@"\n' "$(command -v node)" "$program" > "$prefix/bin/infra"
+          chmod +x "$prefix/bin/infra"
         fi
         echo "$prefix/bin" >> "$GITHUB_PATH"
 

@@ -224,7 +224,7 @@ async function write(input, output, plugins) {
     preserveEntrySignatures: 'allow-extension',
     plugins: [...plugins, replacements.plugin, rawImports, viteImportGlobPlugin({ root })],
     // The oldest Node that bin/infra.js lets start.
-    transform: { target: 'node22', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
+    transform: { target: 'node26', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
   });
   const { output: files } = await build.write({
     dir: next,

@@ -16,9 +16,9 @@ async function filesOf(script: string, ...filters: readonly string[]): Promise<r
   return JSON.parse(stdout).map(({ file }: { file: string }) => relative(ROOT, file).replaceAll(sep, '/'));
 }
 
-/** The files of each `tests <npm script> <arguments>` in a script of .ci, but for those that run again on Node 22. */
+/** The files of each `tests <npm script> <arguments>` in a script of .ci. */
 async function filesOfStages(path: string): Promise<readonly string[]> {
-  const stages = Array.from(read(path).matchAll(/^(?!.*on_node22)[^#\n]*\btests (test\b.*)/gm), ([, words = '']) => {
+  const stages = Array.from(read(path).matchAll(/^[^#\n]*\btests (test\b.*)/gm), ([, words = '']) => {
     const [script = '', ...filters] = words.replaceAll("'", '').split(' ');
     return filesOf(script, ...filters);
   });

@@ -32,7 +32,6 @@ export interface Job {
   readonly permissions: Texts;
 }
 
-/** The pipelines of earlier releases have their drift job in infra.yml. */
 const DRIFT = 'infra-drift.yml';
 const REPOSITORY_VARIABLES = { INFRA_PROJECT_NUMBER: '1234567890' };
 
@@ -132,6 +131,8 @@ function githubJobs(
       token: FORGE_TOKEN,
     },
     vars: { ...REPOSITORY_VARIABLES, ...variablesSet.get(forge) },
+    // The runner has Node 26.
+    steps: { node: { outputs: {} } },
     fromJSON: JSON.parse,
     contains: (text: string, part: string) => text.includes(part),
   };
@@ -160,7 +161,7 @@ function githubJobs(
     const action = readYaml(repository, step.uses, 'action.yml');
     Object.assign(context, { inputs: { name: action.inputs.name.default, ...expand(step.with) } });
     const earlier: string[] = job.steps.slice(0, -1).map(({ uses = '' }) => uses);
-    const [install, run] = action.runs.steps;
+    const [install, run] = action.runs.steps.slice(-2);
     return {
       key,
       needs: job.needs ?? [],

@@ -244,7 +244,8 @@ test("GitHub's jobs get only the permissions that they use, and no script holds 
     ['drift', { ...signedIn, issues: 'write' }],
     ['orphans', { ...signedIn, issues: 'write' }],
   ]);
-  for (const { run } of parse(read('.github/actions/infra/action.yml')).runs.steps) expect(run).not.toContain('{{');
+  for (const { run = '' } of parse(read('.github/actions/infra/action.yml')).runs.steps)
+    expect(run).not.toContain('{{');
 });
 
 test('a given value is no placeholder, even if it is the example of the docs', async () => {
@@ -429,7 +430,10 @@ test('a workflow names the actions of others by their commits', async () => {
   const text = readdirSync(join(cwd, '.github/workflows'))
     .map((file) => read(`.github/workflows/${file}`))
     .join('');
-  expect([...new Set(text.match(/(?<=uses: )\w\S+/g))]).toEqual([expect.stringMatching(/@[0-9a-f]{40}$/)]);
+  expect([...new Set((text + read('.github/actions/infra/action.yml')).match(/(?<=uses: )\w\S+/g))]).toEqual([
+    expect.stringMatching(/^actions\/checkout@[0-9a-f]{40}$/),
+    expect.stringMatching(/^actions\/setup-node@[0-9a-f]{40}$/),
+  ]);
 });
 
 test.each([

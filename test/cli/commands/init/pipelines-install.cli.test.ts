@@ -1,8 +1,9 @@
 // Runs the install scripts that `init` writes. Small scripts stand in for curl, npm and the packed program.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { FakeForge, FORGES, type ForgeKind } from '../../../support/ci/forge.ts';
 import { succeed } from '../../../support/ci/repository.ts';
 import { jobFor } from '../../../support/ci/runner.ts';
@@ -30,7 +31,7 @@ async function machine(kind: ForgeKind, source = './tool.tgz') {
     const script = `git checkout\n${job.install}\n${kind === 'github' ? '"$(cat "$GITHUB_PATH")/infra"' : 'infra'}`;
     return spawnSync('bash', ['--norc', '-eo', 'pipefail', '-c', script], { cwd, env, encoding: 'utf8' });
   };
-  return { write, install };
+  return { cwd, write, install };
 }
 
 describe.each(FORGES)('%s', (kind) => {
@@ -62,5 +63,46 @@ describe.each(FORGES)('%s', (kind) => {
     expect(install()).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('git dependency') });
     write('node_modules/.package-lock.json', '{}');
     expect(install()).toMatchObject({ status: 0, stdout: 'infra runs\n' });
+  });
+});
+
+describe("the Action's Node", () => {
+  /** Plays the steps up to the install, on a runner whose own `node` has this version. */
+  async function installOn(version: string, source = './tool.tgz') {
+    const { cwd, write } = await machine('github');
+    const node = (shown: string) => {
+      write(`${shown}.cjs`, `Object.defineProperty(process.versions, 'node', { value: '${shown}' });`);
+      write(`node ${shown}/node`, `#!/bin/sh\nexec "${process.execPath}" -r "${cwd}/${shown}.cjs" "$@"`);
+      return join(cwd, `node ${shown}`);
+    };
+    write('package/bin/infra.js', '#!/usr/bin/env node\nconsole.log(process.versions.node, process.argv.slice(2));');
+    execFileSync('tar', ['-czf', 'tool.tgz', 'package'], { cwd });
+    let path = `${node(version)}:${process.env['PATH']}`;
+    const run = (script: string, env = {}) => {
+      for (const file of ['path', 'output']) write(file, '');
+      const runner = { RUNNER_TEMP: cwd, GITHUB_PATH: join(cwd, 'path'), GITHUB_OUTPUT: join(cwd, 'output') };
+      const options = { cwd, env: { ...env, ...runner, PATH: path }, encoding: 'utf8' } as const;
+      const { status, stdout } = spawnSync('bash', ['--norc', '-eo', 'pipefail', '-c', script], options);
+      for (const line of readFileSync(runner.GITHUB_PATH, 'utf8').match(/.+/g) ?? []) path = `${line}:${path}`;
+      return { status, stdout, output: /^path=(.*)/.exec(readFileSync(runner.GITHUB_OUTPUT, 'utf8'))?.[1] ?? '' };
+    };
+    const [look, setUp, install] = parse(readFileSync(join(cwd, '.github/actions/infra/action.yml'), 'utf8')).runs
+      .steps;
+    const { output } = run(look.run);
+    if (output !== '') path = `${node(`${setUp.with['node-version']}.0.0`)}:${path}`;
+    const { status } = run(install.run, { SOURCE: source, JOB_PATH: output });
+    return { status, isSetUp: output !== '', later: run('node -p process.versions.node; infra "a b"').stdout };
+  }
+
+  test('is 26 for infra, and stays as it was for the later steps', async () => {
+    expect(await installOn('24.13.0')).toEqual({ status: 0, isSetUp: true, later: "24.13.0\n26.0.0 [ 'a b' ]\n" });
+  });
+
+  test('stays as it was after a failed install', async () => {
+    expect(await installOn('24.13.0', './missing.tgz')).toMatchObject({ status: 1, later: '24.13.0\n' });
+  });
+
+  test("is the runner's own if that is new enough", async () => {
+    expect(await installOn('27.1.0')).toEqual({ status: 0, isSetUp: false, later: "27.1.0\n27.1.0 [ 'a b' ]\n" });
   });
 });

@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { FakeForge, FORGES } from '../../../support/ci/forge.ts';
 import { initialised, succeed } from '../../../support/ci/repository.ts';
 import { jobFor } from '../../../support/ci/runner.ts';
@@ -33,8 +34,9 @@ test('the workflow passes actionlint, and the scripts of the Action pass shellch
   // actionlint checks the inputs of a local Action only inside a repository.
   execFileSync('git', ['init', '--quiet'], { cwd });
   expectNoFindings('actionlint', [], cwd);
-  const { install, script } = jobFor(cwd, new FakeForge('github'), { name: 'schedule' });
-  expectNoFindings('shellcheck', ['--shell=bash', '--exclude=SC2153', '-'], cwd, `${install}\n${script}`);
+  const { steps } = parse(readFileSync(join(cwd, '.github/actions/infra/action.yml'), 'utf8')).runs;
+  const scripts = steps.map(({ run = '' }) => run).join('\n');
+  expectNoFindings('shellcheck', ['--shell=bash', '--exclude=SC2153', '-'], cwd, scripts);
 });
 
 test('the workflow for stacks that need each other passes actionlint', async () => {

@@ -27,7 +27,7 @@ export function coldJob({ folder, cli, baseline }) {
     const { digest } = JSON.parse((await run([cli, 'plan', '--format', 'json'], { cwd, env })).stdout);
     await run([cli, 'apply', '--confirm', digest], { cwd, env });
 
-    const [install] = parse(readFileSync(join(cwd, '.github/actions/infra/action.yml'), 'utf8')).runs.steps;
+    const install = parse(readFileSync(join(cwd, '.github/actions/infra/action.yml'), 'utf8')).runs.steps.at(-2);
     const job = async () => {
       const home = mkdtempSync(join(folder, 'machine-'));
       const runner = { HOME: home, RUNNER_TEMP: home, GITHUB_PATH: join(home, 'path'), SOURCE: './vendor/infra.tgz' };
