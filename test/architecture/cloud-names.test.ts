@@ -7,9 +7,8 @@ import { read, SOURCE_PATHS } from './source-files.ts';
 const TESTS_OF_A_NAME: Readonly<Record<string, readonly [lines: number, reason: string]>> = {
   'cli/commands/completion/known-values.ts': [1, "Only Google's kinds are completed."],
   'cli/commands/init/choose-cloud.ts': [1, '`--project` is for Google alone.'],
-  'core/changes/late-fields.ts': [1, "Two releases logged Yandex's fields in another way."],
   'core/news/gone-orphans.ts': [1, 'A stored finding has only its URN to say where it was found.'],
-  'eventlog/fold/older-baselines.ts': [1, "Older releases' baselines differ by cloud."],
+  'eventlog/migrations/late-fields.ts': [2, "Older releases' baselines differ by cloud."],
   'eventlog/rows/parse-own-rows.ts': [1, "Older rows hold secrets, which Google's generic kinds hide by place."],
   'eventlog/stores/cloud-storage.ts': [2, 'A log in Cloud Storage protects its own bucket and project.'],
   'library/methods/orphans/plan-destroy.ts': [1, 'A clean-up playbook gets an unasked login only on Google.'],

@@ -11,7 +11,7 @@ import { lateInYandex, yandexExports } from './yandex.mjs';
 
 commandLine('node scripts/tables/late-fields/refresh.mjs', {});
 
-const OUT = join(root, 'src/core/changes/late-fields.json');
+const OUT = join(root, 'src/eventlog/migrations/late-fields.json');
 /** The commit of each release that wrote baselines, oldest first. The working tree is the next one. */
 const RELEASES = {
   '0.4.0': 'd4b908f',

@@ -66,13 +66,8 @@ export interface FoundFields {
   readonly moved?: readonly Omission[];
   /** The paths that were not read. They are assumed to be unchanged since the baseline. */
   readonly presumed?: readonly string[];
-  /**
-   * The top-level fields that earlier releases left out of their baselines. Such a field is compared only with a
-   * baseline that says that it has recorded it.
-   */
-  readonly lateFields?: readonly string[];
-  /** The `lateFields` that no step can declare. An unrecorded one is worth naming only while it has a value. */
-  readonly withoutInput?: readonly string[];
+  /** Whether a step can declare this top-level field. Any other unrecorded one is named only while it has a value. */
+  isInput?(field: string): boolean;
   /** The top-level fields in which a switch that is not set may be on. So `false` is no empty value there. */
   readonly onUnlessSet?: readonly string[];
   /** Whether this empty value means something else than no value, as `0` does where the default is 3. */
@@ -145,21 +140,20 @@ export function asSet(marks: readonly Json[]): Json {
     .map((text): Json => JSON.parse(text));
 }
 
-/** Under this key, a baseline lists the `lateFields` that it has recorded. */
-export const RECORDED = '@recorded';
 /** A baseline has a setting's `keyMarks` under this prefix and its path. */
 export const KEY_MARKS = '@keys.';
 
-export function baselineOf({ settings, lateFields = [] }: UndeclaredFields): Baseline {
+export function baselineOf({ settings }: UndeclaredFields): Baseline {
   const marks = Object.fromEntries(settings.flatMap(({ path, mark }) => (mark === null ? [] : [[path, mark]])));
   for (const { path, keyMarks } of settings) if (keyMarks) marks[KEY_MARKS + path] = keyMarks;
-  return lateFields.length === 0 ? marks : { ...marks, [RECORDED]: lateFields };
+  return marks;
 }
 
 /** The top-level fields that the baseline has never recorded. */
-function unrecordedFields(baseline: Baseline, { lateFields = [] }: FoundFields): readonly string[] {
-  const late = lateFields.filter((field) => !listOf(baseline[RECORDED]).includes(field));
-  return [...late, ...listOf(baseline[UNRECORDED]).map(String)].filter((field) => field !== EMPTY_OBJECT);
+function unrecordedFields(baseline: Baseline): readonly string[] {
+  return listOf(baseline[UNRECORDED])
+    .map(String)
+    .filter((field) => field !== EMPTY_OBJECT);
 }
 
 /** Whether the setting is an empty object of which the baseline has no trace. */
@@ -181,13 +175,13 @@ function isInFields(path: string, fields: readonly string[]): boolean {
  * new. An empty input counts too, because somebody may have cleared it.
  */
 function unrecordedSettings(baseline: Baseline, now: FoundFields): readonly Setting[] {
-  const fields = unrecordedFields(baseline, now);
+  const fields = unrecordedFields(baseline);
   const isUnrecorded = (path: string) => !now.skipped.has(path) && isInFields(path, fields);
   const set = now.settings.filter(
     (one) => (!isEmptyMark(one.mark) && isUnrecorded(one.path)) || isUnrecordedObject(baseline, one),
   );
   const isEmpty = (field: string) => !set.some(({ path }) => isAtOrBelow(path, field));
-  const empty = fields.filter((field) => isUnrecorded(field) && isEmpty(field) && !now.withoutInput?.includes(field));
+  const empty = fields.filter((field) => isUnrecorded(field) && isEmpty(field) && now.isInput?.(field) !== false);
   return [...set, ...empty.map((path) => ({ path, keys: [path], value: now.live[path] ?? null, mark: null }))];
 }
 
@@ -252,11 +246,11 @@ export function changesSince(baseline: Baseline, now: UndeclaredFields, judge: J
 function differingSettings(baseline: Baseline, now: UndeclaredFields) {
   const live = new Set(now.settings.map(({ path }) => path));
   const gone = Object.keys(baseline).flatMap((path): Setting[] => {
-    const isNoField = path === RECORDED || path === UNRECORDED || path.startsWith(KEY_MARKS);
+    const isNoField = path === UNRECORDED || path.startsWith(KEY_MARKS);
     const keys = live.has(path) || isNoField ? null : watchedKeys(now, path);
     return keys === null ? [] : [{ path, keys, value: null, mark: null }];
   });
-  const unrecorded = unrecordedFields(baseline, now);
+  const unrecorded = unrecordedFields(baseline);
   return [...now.settings.map((one) => asRecordedIn(baseline, one)), ...gone].flatMap((setting) => {
     const remembered = keyMarksIn(baseline, setting) ?? withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
     if (isInFields(setting.path, unrecorded)) return [];
@@ -337,7 +331,7 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
  */
 export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
   // A value is no less dangerous for being a default.
-  const values = { ...now, lateFields: [], valueChangesOf: () => [{}] };
+  const values = { ...now, valueChangesOf: () => [{}] };
   return differencesSince({}, values, judge, isStandingDanger).filter(
     ({ danger, isOfPresence }) => danger !== null && !isOfPresence,
   );
@@ -354,22 +348,17 @@ export function isStandingDanger(danger: Danger): boolean {
  * changes at those paths are not accepted, and `drift` still reports them.
  */
 export function withoutAccepting(paths: readonly string[], earlier: Baseline, now: UndeclaredFields): Baseline {
-  const stillUnrecorded = unrecordedFields(earlier, now).filter((field) =>
-    paths.some((path) => isAtOrBelow(path, field)),
-  );
-  const lateFields = now.lateFields?.filter((field) => !stillUnrecorded.includes(field)) ?? [];
-  const live = baselineOf({ ...now, lateFields });
+  const stillUnrecorded = unrecordedFields(earlier).filter((field) => paths.some((path) => isAtOrBelow(path, field)));
   const isWatched = (path: string) => now.settings.some((one) => one.path === path) || watchedKeys(now, path) !== null;
   const unaccepted = paths.flatMap((path) => [path, KEY_MARKS + path]);
   // An empty object stays too, if its first member is not accepted.
   const isOpen = (path: string, mark: Json) =>
     mark === EMPTY_OBJECT ? paths.some((inner) => isAtOrBelow(inner, path)) : unaccepted.includes(path);
   const kept = Object.entries(earlier).filter(([path, mark]) => isOpen(path, mark) && isWatched(path));
-  const stillListed = stillUnrecorded.filter((field) => listOf(earlier[UNRECORDED]).includes(field));
   return {
-    ...omit(live, unaccepted),
+    ...omit(baselineOf(now), unaccepted),
     ...Object.fromEntries(kept),
-    ...(stillListed.length > 0 && { [UNRECORDED]: stillListed }),
+    ...(stillUnrecorded.length > 0 && { [UNRECORDED]: stillUnrecorded }),
   };
 }
 

@@ -409,8 +409,7 @@ function sharedClaimOf(fact: ProviderFact, own: Owned | undefined, owner: Owned 
   const claim = claimOf(fact, own);
   const origin = own !== undefined && fact.origin === 'found' ? originOf(own) : claim.origin;
   const resourceId = fact.resource_id ?? owner?.resourceId ?? null;
-  // Release 0.4.0 kept writing `ephemeral` after another stack had claimed the resource, so the fact alone is not
-  // trusted.
+  // Another stack's claim ends `ephemeral`, but a fact may still have it, as that of an intent from before that claim.
   const isEphemeral = fact.remade === true || own?.isEphemeral ? claim.isEphemeral : undefined;
   return { ...claim, origin, resourceId, isEphemeral, sharing: { ...UNSHARED, isStated: true } };
 }

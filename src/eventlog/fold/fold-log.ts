@@ -13,12 +13,12 @@ import {
 } from '../../core/log/fold.ts';
 import { keyOfStackRow, type StackRow } from '../../core/log/stack-rows.ts';
 import type { LoggedApply, LogState, Mark } from '../event-log.ts';
+import { migrateFact } from '../migrations/migrate.ts';
 import type { Line, LinePlace, LogFile } from '../rows/lines.ts';
 import { type Entry, type ScannedFact, scanFact } from '../rows/parse-own-rows.ts';
 import { type ReadOptions, RowReader } from '../rows/read-log.ts';
 import { RowOrder, type SequenceState, sortRows, timeOf } from '../rows/row-order.ts';
 import { LastApplies } from './last-applies.ts';
-import { withUnrecordedFields } from './older-baselines.ts';
 import { startOpenIntents } from './open-intents.ts';
 
 export interface FoldOptions extends ReadOptions {
@@ -121,7 +121,7 @@ export class LogFold {
     if (!this.#admits(target, recordedAt)) return;
     if (item.kind === 'outcome') this.#intents.outcome(item.outcome);
     if (item.kind === 'intent' && sequence !== null) {
-      const fact = withUnrecordedFields(item.intent.provider_fact, version);
+      const fact = migrateFact(item.intent.provider_fact, version);
       const intent = fact === item.intent.provider_fact ? item.intent : { ...item.intent, provider_fact: fact };
       this.#intents.intent(sequence, intent, this.#options.target, timeOf(recordedAt));
     }
@@ -131,8 +131,7 @@ export class LogFold {
     this.#intents.fact(item.fact.urn);
     if (target !== null) this.#applies.add(item.fact, item.fact.verb === 'delete', recordedAt);
     this.#parseDeferred(item.fact.urn);
-    const earlier = this.#facts.model.owned.get(item.fact.urn)?.memory?.baseline;
-    this.#facts.add(withUnrecordedFields(item.fact, version, earlier), recordedAt);
+    this.#facts.add(migrateFact(item.fact, version, this.#facts.model.owned.get(item.fact.urn)), recordedAt);
   }
 
   /** Postpones parsing a fact, because a later fact of its URN may replace it. */
@@ -205,7 +204,7 @@ export class LogFold {
     this.#deferred.delete(urn);
     const entry = row.reader.reread(row.number, row.offset, row.length);
     if (entry?.item.kind !== 'fact') throw new TypeError('a deferred row is a fact');
-    this.#facts.add(withUnrecordedFields(entry.item.fact, entry.version), entry.recordedAt, row.firstAt);
+    this.#facts.add(migrateFact(entry.item.fact, entry.version), entry.recordedAt, row.firstAt);
   }
 }
 

@@ -4,7 +4,7 @@ import type { StackRow } from '../../core/log/stack-rows.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-keys.ts';
 import { isJsonObject, type Json, listOf, mapMembers, objectOf } from '../../core/values/value.ts';
 import { type IntentBody, OPERATIONS, type RowItem, STATUSES } from '../event-log.ts';
-import { mayLackFields } from '../fold/older-baselines.ts';
+import { needsEarlierEntry } from '../migrations/migrate.ts';
 import { endsWithSeal, SEAL_BYTES } from './hash-chain.ts';
 import type { Line } from './lines.ts';
 import {
@@ -16,7 +16,6 @@ import {
   toJson,
   withoutRowSecrets,
 } from './lossless-json.ts';
-import { withMarksUnpacked } from './older-release-marks.ts';
 import type { RowId } from './row-order.ts';
 
 /** One row, as a fold takes it. */
@@ -187,7 +186,7 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   if (isListOfTexts(value['results_of'])) fields['results_of'] = value['results_of'];
   if (isLosslessObject(guard) && isListOfTexts(Object.values(guard))) fields['guard'] = toJson(guard);
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
-  return withMarksUnpacked(fact as ProviderFact);
+  return fact as ProviderFact;
 }
 
 function isListOfTexts(value: LosslessJson | undefined): boolean {
@@ -206,6 +205,10 @@ function isUnsentEdit(value: LosslessJson): boolean {
   );
 }
 
+function isSpelling(value: LosslessJson): boolean {
+  return isLosslessObject(value) && ['path', 'sent', 'answered'].every((key) => typeof value[key] === 'string');
+}
+
 function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject {
   const hasPath = (entry: LosslessJson) => isLosslessObject(entry) && typeof entry['path'] === 'string';
   const isListOfFields = (list: LosslessJson = []) => Array.isArray(list) && list.every(hasPath);
@@ -222,12 +225,14 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
     )
   )
     return false;
+  const { spellings = [] } = value;
+  if (!Array.isArray(spellings) || !spellings.every(isSpelling)) return false;
   const unsent = value['unsent'] ?? [];
   if (!Array.isArray(unsent) || !unsent.every(isUnsentEdit)) return false;
   const { unconfirmed = [] } = value;
   if (!Array.isArray(unconfirmed) || !unconfirmed.every((one) => isLosslessObject(one) && isListOfTexts(one['keys'])))
     return false;
-  return ['dropped', 'spellings', 'open_changes', 'empty_values', 'nulls', 'pending_results'].every((key) =>
+  return ['dropped', 'open_changes', 'empty_values', 'nulls', 'pending_results'].every((key) =>
     isListOfFields(value[key]),
   );
 }
@@ -270,8 +275,7 @@ export function scanFact(line: Line): ScannedFact | null {
   if (found === null || mayNameKey(text)) return null;
   const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '' } = found;
   const { 6: id, 7: digest, 8: credential, 9: playbook } = found;
-  // The baseline of such a fact depends on the fact before it; see fold/older-baselines.ts.
-  if (mayLackFields(urn) && text.includes('"open_changes"')) return null;
+  if (needsEarlierEntry(urn, text)) return null;
   const fields = (id === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
   // The row ends with its hash: <64 hex digits>"}
   const key = text.slice(-66, -2);

@@ -16,6 +16,7 @@ import {
   withoutAccepting,
 } from '../../../src/core/changes/baseline.ts';
 import type { Baseline } from '../../../src/core/log/facts.ts';
+import { UNRECORDED } from '../../../src/core/log/facts.ts';
 import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { memoryCatalogue } from '../../support/in-memory/catalogue.ts';
@@ -71,9 +72,10 @@ test('a field that the step declares by now does not count as cleared', () => {
 });
 
 test('a field that an older baseline never recorded is named as unchecked, and compared once it is recorded', () => {
-  const withTier = (tier: number) => undeclared({ tier }, { lateFields: ['tier'] });
-  expect(changedPaths({}, withTier(1))).toEqual([]);
-  expect(omissionsOf({}, withTier(1))).toEqual([{ reason: 'unrecorded_fields', path: 'tier' }]);
+  const withTier = (tier: number) => undeclared({ tier });
+  const without = { [UNRECORDED]: ['tier'] };
+  expect(changedPaths(without, withTier(1))).toEqual([]);
+  expect(omissionsOf(without, withTier(1))).toEqual([{ reason: 'unrecorded_fields', path: 'tier' }]);
   expect(changedPaths(baselineOf(withTier(1)), withTier(2))).toEqual(['tier']);
 });
 

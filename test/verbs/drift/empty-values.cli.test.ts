@@ -172,11 +172,11 @@ test('the report says why --revert leaves a first empty object that no update cl
   expect(stdout).not.toContain('To undo it');
 });
 
-test('the log has an empty choice only under the key that 0.9.0 passes over', async () => {
+test('the log has an empty choice under its path', async () => {
   const cloud = await shop();
   await push(cloud, { noWrapper: {} });
   await adopt(cloud);
   const log = cloud.readText('.infra/eventlog.jsonl');
-  expect(log).toContain(`"@recorded":[{"${path}":"{}"}]`);
-  expect(log.replaceAll(/"@recorded":\[.*?\]/g, '')).not.toContain('"{}"');
+  expect(log).toContain(`"${path}":"{}"`);
+  expect(log).not.toContain('@recorded');
 });

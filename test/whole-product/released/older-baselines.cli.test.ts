@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
-import { withUnrecordedFields } from '../../../src/eventlog/fold/older-baselines.ts';
+import { migrateFact } from '../../../src/eventlog/migrations/migrate.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/read/compare.ts';
@@ -90,7 +90,7 @@ test.each([
 ])("a gateway's domain, by an empty baseline of $version", ({ version, changed, omitted }) => {
   const kind = 'serverless_api_gateway';
   const fact = { provider: 'yandex', resource_type: kind, memory: { baseline: {} } } as ProviderFact;
-  const baseline = withUnrecordedFields(fact, version).memory?.baseline ?? {};
+  const baseline = migrateFact(fact, version).memory?.baseline ?? {};
   const now = undeclaredOf({ kind, fields: { domains: [{ domain: 'api.acme.example' }] }, labels: {} })({});
   expect(changesSince(baseline, now, { catalogue: yandexCatalogue, resourceType: kind })).toMatchObject(changed);
   expect(omissionsOf(baseline, now)).toMatchObject(omitted);

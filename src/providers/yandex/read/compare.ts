@@ -4,7 +4,6 @@ import { type FindUndeclared, isEmptyMark, type UndeclaredFields } from '../../.
 import type { Diff } from '../../../core/changes/change.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
 import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
-import { listedLateFields } from '../../../core/changes/late-fields.ts';
 import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { withoutOption } from '../../../core/secrets/env-and-header-values.ts';
@@ -145,7 +144,7 @@ function codeByVersion({ fields, version }: Live, target: Compared): JsonObject 
   if (fields[CODE] !== '') return hasCopiedDigest(version, target) ? { [CODE]: OF_VERSION + version.id } : {};
   const { desired, recorded, history, purpose } = target;
   const isAccepted = [desired, objectOf(recorded)].some((values) => textAt(values, CODE).startsWith(OF_VERSION));
-  // Up to release 0.15.0, an adoption logged an empty `package_sha256`, which `drift` must not find equal.
+  // An adoption may have logged an empty `package_sha256`, which `drift` must not find equal to any version's.
   const isLoggedEmpty = desired[CODE] === '' && history?.memory !== undefined;
   return purpose === 'adopt' || isAccepted || isLoggedEmpty ? { [CODE]: OF_VERSION + version.id } : {};
 }
@@ -230,7 +229,6 @@ function undeclaredFields(
   watched?: (desired: JsonObject) => JsonObject,
 ): UndeclaredFields {
   const { kind, fields, labels, metadata, watchedSettings = {} } = live;
-  const late = listedLateFields('yandex', kind);
   const { fields: all, acl } = kindOf(kind);
   // A list of ids shows the same as the field of one id, so only one of them is watched.
   const listed = all.filter(({ input }) => input.key in desired).map(({ isListOf }) => isListOf);
@@ -271,9 +269,8 @@ function undeclaredFields(
   const undo = undoOf(all, watchedFields);
   return {
     ...find({ ...desired, ...ofAcl?.declared }),
-    lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
-    // An older baseline's `acl` shows whether somebody has emptied `grants`.
-    withoutInput: Object.keys({ ...watchedSettings, ...ofAcl?.values }),
+    // A baseline without `grants` shows by its `acl` whether somebody has emptied them.
+    isInput: (key) => key in watchedFields && !(key in { ...watchedSettings, ...ofAcl?.values }),
     onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
     differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
     sourceOf: (setting) => sourceOfSetting(kindOf(kind), setting),

@@ -1,7 +1,7 @@
 // Splits a state's copy of a resource as a step and its fact would: the values that are set are declared, and the
 // empty and default ones are the baseline.
 
-import { baselineOf, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
+import { baselineOf, KEY_MARKS, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { eachLeaf, isAtOrBelow, type Keys, memberAt } from '../../../core/value-paths.ts';
@@ -73,7 +73,7 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
   const further = { folder_id: copy.folderId, ...(isMachine && machineSettings(around.bootDisk, ip)) };
   const metadata = isMachine && mapMembers(objectOf(values['metadata']), (value) => String(value));
   const watched = watchedFieldsOf({ ...copy, fields }, further, metadata)(desired);
-  const marks = omit(baselineOf(watched), [RECORDED]);
+  const marks = baselineOf(watched);
   const known = { resource, fields, marks, unsure, closed: around.closed };
   const stateOf = (setting: Setting) => storedValueOf(setting, known);
   const remembered = watched.settings.filter((one) => {

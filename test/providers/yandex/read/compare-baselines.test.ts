@@ -9,13 +9,21 @@ import {
   withoutAccepting,
 } from '../../../../src/core/changes/baseline.ts';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
+import { migrateFact } from '../../../../src/eventlog/migrations/migrate.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../../src/providers/yandex/read/compare.ts';
+import { factOf } from '../../../eventlog/support/facts.ts';
 
 const kind = 'postgresql_cluster';
 const judge = { catalogue: yandexCatalogue, resourceType: kind };
 const FIELDS = { serverless_access: false, datalens_access: false, websql_access: true, backup_window_start: '22:00' };
-const RELEASED = { serverless_access: false };
+const RELEASED = storedBaseline(kind, { serverless_access: false });
+
+/** As a release wrote it that did not watch the late fields, and as the log reads it. */
+function storedBaseline(resource_type: string, baseline: JsonObject = {}) {
+  const fact = factOf('a', { provider: 'yandex', resource_type, memory: { baseline } });
+  return migrateFact(fact, '0.7.0').memory?.baseline ?? {};
+}
 
 const cluster = (fields: JsonObject = {}) => undeclaredOf({ kind, fields: { ...FIELDS, ...fields }, labels: {} })({});
 const pathsOf = (found: readonly { path: string }[]) => found.map(({ path }) => path);
@@ -36,10 +44,14 @@ test('a released baseline raises no alarm for them, and names them as not checke
 
 test('an empty one is not checked either, because somebody may have cleared it, unless the step declares it', () => {
   const subnet = undeclaredOf({ kind: 'subnet', fields: { dhcp_options: {} }, labels: {} });
-  expect(omissionsOf({}, subnet({}))).toEqual([{ reason: 'unrecorded_fields', path: 'dhcp_options' }]);
-  expect(unrecordedValues({}, subnet({}), { ...judge, resourceType: 'subnet' })).toMatchObject([{ danger: null }]);
+  expect(omissionsOf(storedBaseline('subnet'), subnet({}))).toEqual([
+    { reason: 'unrecorded_fields', path: 'dhcp_options' },
+  ]);
+  expect(unrecordedValues(storedBaseline('subnet'), subnet({}), { ...judge, resourceType: 'subnet' })).toMatchObject([
+    { danger: null },
+  ]);
   const closed = { websql_access: false };
-  expect(omissionsOf({}, undeclaredOf({ kind, fields: closed, labels: {} })(closed))).toEqual([]);
+  expect(omissionsOf(storedBaseline(kind), undeclaredOf({ kind, fields: closed, labels: {} })(closed))).toEqual([]);
   expect(omissionsOf(baselineOf(subnet({})), subnet({}))).toEqual([]);
 });
 
@@ -60,8 +72,12 @@ test('an unrecorded setting without an input is named only while it has a value'
   const bucket = (lock: JsonObject | null) =>
     undeclaredOf({ kind: 'storage_bucket', fields: {}, labels: {}, watchedSettings: { object_lock: lock } })({});
   const locked = bucket({ status: 'ENABLED' });
-  expect(omissionsOf({}, bucket(null))).toEqual([]);
-  expect([changesSince({}, locked, judge), pathsOf(omissionsOf({}, locked))]).toEqual([[], ['object_lock.status']]);
+  const stored = storedBaseline('storage_bucket');
+  expect(omissionsOf(stored, bucket(null))).toEqual([]);
+  expect([changesSince(stored, locked, judge), pathsOf(omissionsOf(stored, locked))]).toEqual([
+    [],
+    ['object_lock.status'],
+  ]);
   expect(pathsOf(changesSince(baselineOf(bucket(null)), locked, judge))).toEqual(['object_lock.status']);
 });
 

@@ -1,3 +1,4 @@
+import { isCutIntoStrings } from '../../../../core/changes/cut-strings.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json, objectOf, orNull } from '../../../../core/values/value.ts';
@@ -36,12 +37,6 @@ const FORMS = {
 export function formOf(pair: Pair): string | null {
   if (isCutIntoStrings(pair)) return null;
   return Object.entries(FORMS).find(([, fits]) => fits(pair))?.[0] ?? null;
-}
-
-/** Whether `a b` came back as `"a" "b"`, which means `ab`. Release 0.3.0 wrongly learned such pairs. */
-export function isCutIntoStrings({ sent, answered }: Spelling): boolean {
-  const cuts = (text: string) => (text.startsWith('"') ? text.split(/"\s*"/).length : 1);
-  return cuts(answered) > cuts(sent);
 }
 
 /** A form that fits if both strings match `shape`, and `plain` gives the same value for both. */

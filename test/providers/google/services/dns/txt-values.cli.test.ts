@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { migrateFact } from '../../../../../src/eventlog/migrations/migrate.ts';
+import { factOf } from '../../../../eventlog/support/facts.ts';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
@@ -54,7 +56,8 @@ it('mends a record that was cut at its blanks', async () => {
 
 it('ignores the pair that release 0.3.0 learned for such a record', async () => {
   const declared = { rrdatas: [SPF] };
-  const past = applied(declared, { memory: { spellings: [{ path: 'rrdatas', sent: SPF, answered: CUT }] } });
+  const stored = factOf('a', { memory: { spellings: [{ path: 'rrdatas', sent: SPF, answered: CUT }] } });
+  const past = applied(declared, { memory: migrateFact(stored, '0.3.0').memory });
   const { changes, memory } = await merging('dns.managedZones.rrsets', declared, { rrdatas: [CUT] }, past);
   expect({ changes, memory }).toEqual({ changes: { rrdatas: [[CUT], [SPF]] }, memory: {} });
 });
