@@ -12,7 +12,7 @@ const FIXTURES = [
   'playbooks/web-service',
   'playbooks/yandex-service',
   'kinds/service-kinds.yaml',
-  'released/machine.yaml',
+  'released/0.7.0/modules/machine.yaml',
 ];
 const EMULATOR = '.infra/emulator';
 const POLICIES = ['--policy', 'infra/baseline'];

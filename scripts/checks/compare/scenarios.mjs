@@ -10,7 +10,7 @@ import { inFolder, PLAYBOOK, stagesOf } from './stages.mjs';
 
 export function fixtureScenarios() {
   const inside = (folder) => readdirSync(join(root, 'fixtures', folder)).map((name) => `${folder}/${name}`);
-  const released = ['shop', 'machine', 'modules'].map((name) => `released/${name}.yaml`);
+  const released = ['shop', 'modules/machine', 'modules/modules'].map((name) => `released/0.7.0/${name}.yaml`);
   return [...inside('playbooks'), ...inside('kinds'), ...released].map((path) => ({
     name: `fixture/${path}`,
     run: (build) => inFolder((folder) => liveFixture(build(folder), folder, join(root, 'fixtures', path))),

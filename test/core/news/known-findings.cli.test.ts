@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
 import type { Cloud } from '../../support/cloud/google.ts';
@@ -207,11 +207,6 @@ test.each([
     code: 0,
     stdout: expect.stringMatching(/PARTIAL_SEARCH.*Incomplete: 1 known finding\./s),
   });
-});
-
-test.each(['0.1.0/json/drift-later', '0.9.0/short/json/drift-terraform'])('the report %s opens', async (name) => {
-  const ended = await (await shop()).drift('--known', resolve(`fixtures/released/${name}.json`));
-  expect(ended).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing new') });
 });
 
 test.each([

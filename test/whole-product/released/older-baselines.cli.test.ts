@@ -1,5 +1,5 @@
-// The baselines of 0.4.0 and 0.5.0 lack some of Yandex's fields that the next release recorded.
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+// Baselines that are missing, have placeholders, or lack fields that a later release records.
+import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
@@ -8,19 +8,21 @@ import { migrateFact } from '../../../src/eventlog/migrations/migrate.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/read/compare.ts';
-import { json, leftFolder } from './left-folder.ts';
+import { stepAt } from '../../support/cloud/google.ts';
+import { GOOGLE_STATE, type Left, LOG, openLeft, YC_STATE } from './left-folder.ts';
 
-const STACK = ['--stack', 'yc-pr-12', '--emulator'];
+const STACK = '--stack yc-pr-12';
 
-function setPublicConfigRead(cwd: string, isOn: boolean): void {
-  const path = join(cwd, '.infra/emulator/yc.json');
-  const state = JSON.parse(readFileSync(path, 'utf8'));
-  state.services['storage bucket']['acme-files-yc-pr-12'].row.anonymous_access_flags = { config_read: isOn };
-  writeFileSync(path, JSON.stringify(state));
+function setPublicConfigRead({ edit }: Left, isOn: boolean): void {
+  edit(YC_STATE, (text) => {
+    const state = JSON.parse(text);
+    state.services['storage bucket']['acme-files-yc-pr-12'].row.anonymous_access_flags = { config_read: isOn };
+    return JSON.stringify(state);
+  });
 }
 
-async function baselineDrift(cwd: string) {
-  const { resources, not_checked } = (await json(cwd, 'drift', ...STACK, '--strict')).document;
+async function baselineDrift({ run }: Left) {
+  const { resources, not_checked } = (await run(`drift ${STACK} --strict`)).document;
   const fields = resources.flatMap((entry: { unmanaged_fields: unknown[] }) => entry.unmanaged_fields);
   return {
     changed: fields.map(({ path }: { path: string }) => path),
@@ -28,33 +30,27 @@ async function baselineDrift(cwd: string) {
   };
 }
 
-async function confirmed(cwd: string, plans: readonly string[], confirms = plans) {
-  const { digest } = (await json(cwd, ...plans, ...STACK)).document;
-  return await json(cwd, ...confirms, ...STACK, '--confirm', digest);
-}
-
 test('a dangerous value that 0.4.0 did not record is not checked, also after an update, until it is adopted', async () => {
-  const cwd = leftFolder('0.4.0/stacks');
-  setPublicConfigRead(cwd, true);
-  expect(await baselineDrift(cwd)).toEqual({ changed: [], unrecorded: 1 });
+  const left = await openLeft('0.4.0/stacks');
+  setPublicConfigRead(left, true);
+  expect(await baselineDrift(left)).toEqual({ changed: [], unrecorded: 1 });
 
-  const playbook = join(cwd, 'files.yaml');
-  writeFileSync(playbook, readFileSync(playbook, 'utf8').replace('name: "acme-files', 'max_size_gib: 5, $&'));
-  expect(await confirmed(cwd, ['plan'], ['apply'])).toMatchObject({
+  left.edit('files.yaml', (text) => text.replace('name: "acme-files', 'max_size_gib: 5, $&'));
+  expect(await left.carryOut(`plan ${STACK}`)).toMatchObject({
     code: 0,
     document: { steps: [{ change: 'none' }, { change: 'update' }] },
   });
-  expect(await baselineDrift(cwd)).toEqual({ changed: [], unrecorded: 1 });
+  expect(await baselineDrift(left)).toEqual({ changed: [], unrecorded: 1 });
 
-  expect(await confirmed(cwd, ['adopt', '--baseline'])).toMatchObject({ code: 0 });
-  expect(await baselineDrift(cwd)).toEqual({ changed: [], unrecorded: 0 });
-  setPublicConfigRead(cwd, false);
-  expect(await baselineDrift(cwd)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
+  expect(await left.carryOut(`adopt --baseline ${STACK}`)).toMatchObject({ code: 0 });
+  expect(await baselineDrift(left)).toEqual({ changed: [], unrecorded: 0 });
+  setPublicConfigRead(left, false);
+  expect(await baselineDrift(left)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
 });
 
 /** Appends the fact of an update by a release that took the bucket's unrecorded value for somebody's change. */
-function carryOn(cwd: string, release: string): void {
-  const path = join(cwd, '.infra/emulator/eventlog.jsonl');
+function carryOn({ cwd }: Left, release: string): void {
+  const path = join(cwd, LOG);
   const rows = readFileSync(path, 'utf8')
     .trimEnd()
     .split('\n')
@@ -72,16 +68,16 @@ test.each([
   { first: '0.4.0', changed: [], unrecorded: 1 },
   { first: '0.5.0', changed: ['public_config_read'], unrecorded: 0 },
 ])('a baseline of $first keeps its meaning after later releases have carried it on', async ({ first, ...report }) => {
-  const cwd = leftFolder(`${first}/stacks`);
-  setPublicConfigRead(cwd, true);
-  for (const release of ['0.6.0', '0.7.0']) carryOn(cwd, release);
-  expect(await baselineDrift(cwd)).toEqual(report);
+  const left = await openLeft(`${first}/stacks`);
+  setPublicConfigRead(left, true);
+  for (const release of ['0.6.0', '0.7.0']) carryOn(left, release);
+  expect(await baselineDrift(left)).toEqual(report);
 });
 
 test.each(['0.5.0', '0.6.0', '0.7.0'])('a baseline of %s shows that value as a change', async (release) => {
-  const cwd = leftFolder(`${release}/stacks`);
-  setPublicConfigRead(cwd, true);
-  expect(await baselineDrift(cwd)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
+  const left = await openLeft(`${release}/stacks`);
+  setPublicConfigRead(left, true);
+  expect(await baselineDrift(left)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
 });
 
 test.each([
@@ -94,4 +90,47 @@ test.each([
   const now = undeclaredOf({ kind, fields: { domains: [{ domain: 'api.acme.example' }] }, labels: {} })({});
   expect(changesSince(baseline, now, { catalogue: yandexCatalogue, resourceType: kind })).toMatchObject(changed);
   expect(omissionsOf(baseline, now)).toMatchObject(omitted);
+});
+
+test.each(['0.4.0', '0.5.0', '0.6.0', '0.7.0'])(
+  'the baselines of %s show the fields that somebody changed',
+  async (release) => {
+    const { code, document } = await (await openLeft(`${release}/stacks`)).run('drift --stack prod');
+    expect([code, document.summary.no_baseline]).toEqual([2, 0]);
+    expect(
+      document.resources.flatMap((entry: { unmanaged_fields: unknown[] }) => entry.unmanaged_fields),
+    ).toMatchObject([
+      { path: 'priority', actual: 900 },
+      { path: 'disabled', actual: true },
+    ]);
+  },
+);
+
+test.each([
+  ['app', GOOGLE_STATE, 'spare.example', 'stranger.example'],
+  ['yc', YC_STATE, 'PERMISSION_READ', 'PERMISSION_FULL_CONTROL'],
+])('the placeholder that 0.15.0 adopted in the stack %s hides no later change', async (stack, file, from, to) => {
+  const { run, edit, carryOut } = await openLeft('0.15.0/accepted');
+  edit(file, (text) => text.replaceAll(from, to));
+  for (const selection of [`--stack ${stack}`, '--all', '']) {
+    const { resources } = (await run(`drift ${selection}`)).document;
+    expect(resources, selection).toContainEqual(expect.objectContaining({ stack, drift: 'modified' }));
+  }
+  await carryOut(`plan --stack ${stack}`);
+  expect((await run(`drift --stack ${stack}`)).code).toBe(0);
+});
+
+test("a subnet's second range is drift", async () => {
+  const { run, edit } = await openLeft('0.16.0/titled');
+  edit(YC_STATE, (text) => text.replace('"10.0.1.0/24"', '$&, "10.0.2.0/24"'));
+  expect((await run('drift yc.yaml')).code).toBe(2);
+});
+
+test('a machine whose fact has no baseline loses its address in place, and its SSH key counts as unchanged', async () => {
+  const { run, edit } = await openLeft('0.1.0');
+  edit('gateway.yaml', (text) => text.replace('address_dependency: address', 'nat: false'));
+  expect(stepAt((await run('plan gateway.yaml')).document, 'instance')).toMatchObject({
+    change: 'update',
+    diagnostics: [{ code: 'INTERRUPTS' }],
+  });
 });
