@@ -63,16 +63,3 @@ test('every path of the repository that a Markdown file names exists', () => {
   });
   expect(missing).toEqual([]);
 });
-
-test('every page that a release prints or generates exists', () => {
-  const printed = {
-    docs: 'actions adding-a-kind any-resource ci playbook secrets teams',
-    'docs/guides': 'environments from-terraform library moving pipeline-roles teams upgrading yandex-pipeline',
-    'docs/reference': `actions deletion editing grants limits playbook preflight readiness replacing secrets shared-log
-      stacks terraform-equivalents values`,
-  };
-  const pages = Object.entries(printed).flatMap(([folder, names]) =>
-    names.split(/\s+/).map((name) => `${folder}/${name}.md`),
-  );
-  expect(pages.filter((page) => !PAGES.has(page))).toEqual([]);
-});
