@@ -2,12 +2,17 @@ import type { Severity } from '../../core/codes/entry.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Coverage, Difference, StreamEvent } from '../../core/documents/events.ts';
 import type { Outcome } from '../../core/documents/plan.ts';
-import type { DriftEntry } from '../../core/documents/reports.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
 import { appliedStepDocument, deferredKeys, notChecked, outputChangeKeys, planSummary, stepDocument } from './plan.ts';
-import { priceKeys } from './prices.ts';
 import { jsonLine } from './render.ts';
-import { grantDocument, leftOutKeys, orphanDocument, searchedKeys, unmanagedDocument } from './reports.ts';
+import {
+  driftEntryDocument,
+  grantDocument,
+  leftOutKeys,
+  orphanDocument,
+  searchedKeys,
+  unmanagedDocument,
+} from './reports.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
@@ -48,38 +53,6 @@ function gapKeys({ gaps }: Coverage): object {
   return gaps === undefined ? {} : notChecked(gaps);
 }
 
-/**
- * The members that a `drift_result` prints. Most are in no report's JSON, but releases have printed them here, and
- * scripts may read them.
- */
-// biome-ignore format: a table
-const RELEASED = {
-  entry: [
-    'urn', 'stack', 'drift', 'fields', 'diff', 'desired', 'actual', 'why', 'ignored', 'ignored_fields', 'purge_time',
-    'leaves', 'dropped', 'spellings', 'unmanaged_fields', 'last_execution_id', 'price', 'terraform', 'changed_by',
-    'known', 'dangers', 'source', 'step', 'isEnforced', 'hasStaleResult', 'hasUnlistedChange', 'irreversible',
-    'deployedBy', 'deployedPaths', 'knownPaths', 'endedPaths', 'written', 'live', 'policies', 'remedies',
-  ],
-  leaf: ['field', 'path', 'desired', 'actual', 'changeable', 'unsetPath', 'appliedPath', 'elements'],
-  unmanaged: [
-    'path', 'before', 'actual', 'danger', 'verdict', 'added_keys', 'wasSet', 'isNoChange', 'isOfPresence',
-    'mayBeInCopy', 'why', 'whyParts', 'newKeys', 'of',
-  ],
-  danger: ['kind', 'path', 'text', 'subject', 'gist', 'furtherPaths', 'isRelative', 'isInDiff', 'stacks'],
-} as const;
-
-function driftResult(entry: DriftEntry): object {
-  const only = <Holder extends object>(holder: Holder, keys: readonly (keyof Holder)[]) =>
-    Object.fromEntries(Object.entries(holder).filter(([key]) => keys.some((one) => one === key)));
-  return {
-    ...only(entry, RELEASED.entry),
-    leaves: entry.leaves?.map((leaf) => only(leaf, RELEASED.leaf)),
-    unmanaged_fields: entry.unmanaged_fields.map((field) => only(field, RELEASED.unmanaged)),
-    dangers: entry.dangers?.map((danger) => only(danger, RELEASED.danger)),
-    ...priceKeys(entry),
-  };
-}
-
 function payload(event: StreamEvent): object {
   switch (event.type) {
     case 'step_planned':
@@ -106,7 +79,7 @@ function payload(event: StreamEvent): object {
         ...gapKeys(event),
       };
     case 'drift_result':
-      return { resource: driftResult(event.resource) };
+      return { resource: driftEntryDocument(event.resource) };
     case 'orphan_result':
       return { orphan: orphanDocument(event.orphan) };
     case 'grant_result':

@@ -59,7 +59,7 @@ export function driftDocument(report: DriftReport): Report<'drift'> {
   };
 }
 
-function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
+export function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
   const { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time } = entry;
   const marked = <Field extends { readonly path: string }>(field: Field) =>
     entry.knownPaths?.includes(field.path) ? { ...field, known: true as const } : field;

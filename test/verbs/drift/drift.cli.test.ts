@@ -183,6 +183,9 @@ it('streams one line per resource, and also writes Markdown', async () => {
   const events = linesOf(ended.stdout).map((line) => eventSchema.parse(JSON.parse(line)));
   expect(events.map(({ type }) => type)).toEqual(['version', ...Array(5).fill('drift_result'), 'summary']);
   expect(events.at(-1)).toMatchObject({ summary: { in_sync: 4, modified: 1 } });
+  const streamed = linesOf(ended.stdout).flatMap((line) => JSON.parse(line).resource ?? []);
+  const { resources } = await cloud.report('drift playbook.yaml');
+  expect(new Set(streamed)).toEqual(new Set(resources));
   const markdown = cloud.readText('drift.md');
   expect(markdown).toContain('### Drift');
   expect(markdown).toContain('acme-dns');
