@@ -28,7 +28,7 @@ export function parseOut(value: string, format: Format, formats: readonly Format
   if (prefix !== undefined) return { format: parseFormat(prefix, formats), path };
   const byEnding = Object.entries(ENDINGS).find(([ending]) => path.toLowerCase().endsWith(ending))?.[1];
   const known = formats.find((one) => one === byEnding);
-  // A `--format` other than `human` applies to every file, because scripts rely on that. But Terraform loads each .tf file.
+  // A `--format` other than `human` applies to every file but a .tf file, which Terraform would load.
   if (format !== 'human' && known !== 'terraform') return { format, path };
   if (known === undefined && PICTURE_FORMATS.some((one) => one === byEnding)) {
     const detail = `--out ${path} asks for ${byEnding}, but the formats are ${formats.join(', ')}.`;

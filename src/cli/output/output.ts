@@ -58,9 +58,7 @@ export async function openOutput(invocation: Invocation, command: string): Promi
   const formats = formatsOf(command);
   // `human` stands for the command's default, which is DOT for `graph`.
   const given = flags.format === 'human' ? 'human' : parseFormat(flags.format, formats);
-  // Without --unmanaged, scripts rely on a text report in a .tf file.
-  const byEnding = formats.filter((one) => one !== 'terraform' || flags.unmanaged);
-  const files = flags.out.map((value) => parseOut(value, given, value.startsWith('terraform=') ? formats : byEnding));
+  const files = flags.out.map((value) => parseOut(value, given, formats));
   const asked = given === 'human' ? (formats[0] ?? given) : given;
   // `exec` prints its own JSON lines in every format.
   const format = command === 'exec' && asked === 'ndjson' ? 'human' : asked;

@@ -72,14 +72,9 @@ test('a failure is written as comments', async () => {
   expect(stdout).toMatch(/^(#.*\n)+$/);
 });
 
-test('without --unmanaged, a .tf file gets the text report', async () => {
-  const cloud = await shop();
-  expect((await cloud.run(['orphans', 'playbook.yaml', '--out', 'report.tf'])).code).toBe(0);
-  expect(cloud.readText('report.tf')).toContain('No orphans');
-});
-
 test.each([
   ['orphans --format terraform', 'add --unmanaged'],
+  ['orphans --out report.tf', 'add --unmanaged'],
   ['drift --format terraform', 'infra orphans has terraform'],
 ])('%s is refused', async (line, hint) => {
   expect(await beside(await shop(), line)).toMatchObject({ code: 3, stderr: expect.stringContaining(hint) });
