@@ -34,10 +34,7 @@ export function endsOptOut(run: DecidedStep): boolean {
   return run.kind === 'ensure' && run.item.step.protect === null && !isCreate(run) && lastAppliedProtect(run) === false;
 }
 
-/**
- * Whether an apply records nothing but the end of `protect: false`. The plan shows that, but no digest or exit code
- * counts it.
- */
+/** Whether an apply records nothing but the end of `protect: false`. */
 export function onlyEndsOptOut(run: DecidedStep & Pick<PlannedStep, 'facts' | 'record'>): boolean {
   return run.record === null && run.change === 'none' && run.facts.some((fact) => fact.default_protection);
 }

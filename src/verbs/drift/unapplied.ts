@@ -153,12 +153,9 @@ function isPendingWork(step: PlanStep): boolean {
   return hasPendingWrite(step) || step.change === 'adopt' || changesOwnership(step);
 }
 
-/**
- * Whether the step records a new owner or protection. A removed `protect: false` does not count: earlier releases did
- * not record that.
- */
-function changesOwnership({ record, isRoutineRecord, endsOptOut }: PlanStep): boolean {
-  return record !== null && !isRoutineRecord && !(endsOptOut && record === 'protect');
+/** Whether the step records a new owner or protection. */
+function changesOwnership({ record, isRoutineRecord }: PlanStep): boolean {
+  return record !== null && !isRoutineRecord;
 }
 
 /** The grant or membership that the step would end, if it were neither held nor blocked. */

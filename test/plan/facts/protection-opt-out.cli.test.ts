@@ -17,16 +17,16 @@ const pruned = async (cloud: Cloud) => (await remove(cloud, 'prune')).sent;
 const logOf = (cloud: Cloud) => cloud.readText('.infra/eventlog.jsonl');
 
 describe('a step that is applied without its protect: false', () => {
-  it('shows one record, with the digest and exit code of a clean plan', async () => {
+  it('shows one record, which is pending until an apply', async () => {
     const cloud = await freed();
     cloud.declare([bucket()]);
     const before = await cloud.plan('--detailed-exitcode');
-    expectExit(before, 0);
+    expectExit(before, 2);
     expect(stepAt(before.plan, 'files')).toMatchObject({ change: 'none', record: 'protect', diagnostics: [] });
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toMatch(/the default applies again.*--confirm/s);
     await cloud.applied();
-    const { plan } = await cloud.plan();
-    expect([plan.digest, stepAt(plan, 'files').record]).toEqual([before.plan.digest, null]);
+    const after = await cloud.plan('--detailed-exitcode');
+    expect([after.code, stepAt(after.plan, 'files').record]).toEqual([0, null]);
   });
 
   it.each([

@@ -226,6 +226,18 @@ test('without the flag, no edit is a finding, and its earlier issue gives no fal
   expect(await night()).toEqual(telling(/No longer checked.*unapplied change of pay:orders/s));
 });
 
+test('a removed protect: false is news until an apply has given the protection back', async () => {
+  const { stacks, cloud, night, log } = await openCompany();
+  merge(stacks, 'pay', { token: [STEPS.pay.token[0], STEPS.pay.token[1], { protect: false }] });
+  await applyAll(cloud);
+  expect(await night(), log()).toEqual(QUIET);
+  merge(stacks, 'pay');
+  expect(await night(), log()).toEqual(telling(/pay:token.*its protection/));
+  await applyAll(cloud);
+  expect(await night()).toEqual(QUIET);
+  expect(log()).toContain('is closed');
+});
+
 test.each<[string, Steps, RegExp]>([
   ['a removed grant', { ann: undefined }, /ann@acme.example.*\(to remove\)/],
   ['a removed resource', { watched: undefined }, /watched.*\(to delete\)/],
