@@ -35,23 +35,6 @@ describe.each(FORGES)('%s', (kind) => {
     expect(body).toMatch(/\n\nMerging commit `\w+` applies the digest `[0-9a-f]{64}`\.$/);
   });
 
-  test('a comment in the words of 0.14.0 is applied', async () => {
-    const { forge, pull, ci } = await openPull(kind);
-    await ci('plan --name prod');
-    const digest = /[0-9a-f]{64}/.exec(pull.comments.pop()?.body ?? '')?.[0];
-    const body = [
-      '<!-- infra plan: prod -->',
-      '### Plan of p.yaml (shop), on the emulator, read live, stack prod',
-      'Plan: 2 to create, 0 to change, 0 to delete.',
-      `Digest: ${digest}`,
-      'To apply exactly this:',
-      `<pre>infra apply p.yaml --emulator --confirm ${digest}</pre>`,
-      `Merging commit \`${pull.head}\` applies the digest \`${digest}\`.`,
-    ];
-    forge.post(pull.comments, body.join('\n\n'));
-    expect(await ci('apply --name prod', forge.merge(pull))).toMatchObject(ended(0, '2 created'));
-  });
-
   type Spoil = (opened: Awaited<ReturnType<typeof openPull>>) => unknown;
   test.each<[string, Spoil, string]>([
     ['the merge differs from the review', ({ change }) => change(), 'DIGEST_STALE'],

@@ -11,7 +11,7 @@ const OF_RESOURCE = ['modified', 'missing', 'untracked', 'not_managed', 'open_ed
 /** `unowned` is a live grant or resource that no stack or state has. `unapplied` is a step or an output of a plan. */
 export const FINDING_SORTS = [...OF_RESOURCE, 'violation', 'orphan', 'unowned', 'unapplied'] as const;
 
-/** A finding as one run leaves it for the next. Only `hash` is sure: a full issue and an older release keep less. */
+/** A finding as one run leaves it for the next. Only `hash` is sure: a full issue keeps less. */
 export interface TrackedFinding {
   readonly hash: string;
   readonly name?: string | undefined;
@@ -177,7 +177,7 @@ function newDangers(finding: TrackedFinding, earlier: TrackedFinding): readonly 
   return told === undefined ? [] : dangers.filter(({ text }) => !told.some((one) => one.text === text));
 }
 
-/** An orphan that 0.10.0 knew gets none until all have been read, so its first dangers are no news. */
+/** An orphan whose dangers a full issue has dropped gets none until all have been read, so its first dangers are no news. */
 function withDangersSoFar(finding: TrackedFinding, earlier: TrackedFinding | undefined): TrackedFinding {
   if (finding.dangersSoFar === undefined || earlier === undefined) return finding;
   return { ...finding, dangersSoFar: dangersOf(earlier)?.concat(newDangers(finding, earlier)) };

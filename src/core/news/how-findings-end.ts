@@ -188,9 +188,7 @@ function endOfChangedField(finding: FieldFinding, entry: DriftEntry, isStrict: b
   const isRecordHidden = entry.terraform !== undefined && records.every((mark) => mark === undefined);
   if (hasSameRecord(finding, entry) || isRecorded(finding.expected) || isRecordHidden)
     return successors.length > 0 ? 'superseded' : 'unknown';
-  if (isRecorded(finding.live)) return 'kept';
-  // An earlier release may have hidden the record that tonight's report shows.
-  return entry.terraform && finding.expected === undefined && successors.length > 0 ? 'superseded' : 'unknown';
+  return isRecorded(finding.live) ? 'kept' : 'unknown';
 }
 
 /** The live value agrees with its record again. Either of them may have moved. */

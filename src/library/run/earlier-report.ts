@@ -38,7 +38,7 @@ const optionalList = <Keys extends z.core.$ZodShape>(keys: Keys) => z._default(z
 /** A report of 64 MiB has about 2 million values. The cloud's responses have 100 levels at most. */
 const LIMITS = { levels: 200, values: 5_000_000 };
 
-// Only the keys that identify a finding are required, so that the reports of other releases open.
+// Only the keys that identify a finding are required.
 const author = z.object({
   who: text,
   via: z.nullable(text),
@@ -89,12 +89,9 @@ const ofOrphans = z.object({
     name: text,
     kind: maybeText,
     danger_details: z._default(z.array(z.object({ kind: z.enum(DANGER_KINDS), text })), []),
-    known: z.optional(z.boolean()),
     used_by: z.nullish(z.array(z.object({ urn: maybeText, stack: maybeText, address: maybeText }))),
     ...AUTHORED,
   }),
-  unread_dangers: z.optional(z.array(text)),
-  not_checked: optionalList({ reason: text }),
 });
 
 /** Throws DiagnosticError. */
@@ -190,11 +187,6 @@ function dangerousPaths(one: z.infer<typeof entry>, catalogues: Catalogues): rea
 function orphansFindings(document: JsonObject): KnownFindings | undefined {
   const report = readAs(ofOrphans, document);
   if (report === undefined) return undefined;
-  const unread = new Set(report.unread_dangers);
-  const hasUncompared = report.not_checked.some(({ reason }) => reason === 'known_dangers');
-  // A report of 0.10.0 has no dangers, and a failed read may have kept them from each report since.
-  const lacksDangers = ({ name, known }: (typeof report.unmanaged)[number]) =>
-    report.unread_dangers === undefined || (hasUncompared && known && unread.has(name));
   const lasting = lastingUsers(report.unmanaged);
   return [
     ...report.orphans.flatMap((one) =>
@@ -204,15 +196,14 @@ function orphansFindings(document: JsonObject): KnownFindings | undefined {
       })),
     ),
     ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
-    ...report.unmanaged.flatMap((one) => {
-      const dangers = lacksDangers(one) ? undefined : one.danger_details;
-      return tracked(findingsOfUnmanaged(one), one).map((finding) => ({
+    ...report.unmanaged.flatMap((one) =>
+      tracked(findingsOfUnmanaged(one), one).map((finding) => ({
         ...finding,
-        dangers,
+        dangers: one.danger_details,
         users: lasting(one.used_by),
         listedAs: { urn: one.urn, name: one.name, kind: one.kind },
-      }));
-    }),
+      })),
+    ),
   ];
 }
 

@@ -24,7 +24,7 @@ interface Cloud {
   readonly all: OwnershipModel;
 }
 
-/** `lacksLastDangers`: it is known from an old report or a full issue, which can't tell whether a danger is new. */
+/** `lacksLastDangers`: it is known from a full issue, which can't tell whether a danger is new. */
 type Judged = FoundResource & { readonly lacksLastDangers?: boolean };
 
 interface JudgedSearch extends WithSpentIgnores {

@@ -1,4 +1,4 @@
-// An earlier release showed some values that are hidden now, and hid others. Their findings have new hashes.
+// A value may be hidden in one report and shown in the next, as when a state marks it sensitive. Its finding's hash differs.
 
 import { expect, test } from 'vitest';
 import type { DriftEntry } from '../../../src/core/documents/reports.ts';
@@ -32,11 +32,14 @@ const element = (name: string) => changed(`field[${name}].size`, (size) => [{ na
 const KEYED = ['a.b["https://acme.example/T0k"]', `a.b["https://acme.example/${REDACTED}"]`] as const;
 
 test.each([
-  ['a value that is shown now', whole(REDACTED, REDACTED), whole('512Mi', '2Gi')],
   ['a value that is hidden now', whole('/a/T0k', '/b/T0k'), whole(REDACTED, REDACTED)],
   ['an element whose name is hidden now', element('/a/T0k'), element(REDACTED)],
 ])('the finding of %s goes on as another', (_, earlier, tonight) => {
   expect(statesAfter(earlier, tonight)).toEqual(['new', 'superseded']);
+});
+
+test('the end of a hidden finding is told, since its record may have changed', () => {
+  expect(statesAfter(whole(REDACTED, REDACTED), whole('512Mi', '2Gi'))).toEqual(['new', 'unknown']);
 });
 
 test('a finding under a key that is hidden now lasts', () => {

@@ -113,24 +113,20 @@ test('dangers that are read late are news once, and a late read without any is n
   expect(late.join()).not.toContain('acme-quiet');
 });
 
-test('the dangers of an orphan that 0.10.0 knew are no news, even after a failed read', async () => {
+test('the dangers of an orphan that a full issue knows are no news, even after a failed read', async () => {
   const cloud = await shop();
   const { forge, night } = await openNightsOf('github', cloud);
   await night('orphans');
   for (const issue of forge.issues) {
     const memory = memoryIn(issue.body) ?? NO_MEMORY;
-    const findings = memory.findings.map(({ hash, name, reads }) => ({ hash, name, reads }));
+    const findings = memory.findings.map(({ hash }) => ({ hash }));
     issue.body = withoutMemory(issue.body) + memoryText({ ...memory, findings }).text;
   }
-  const { unmanaged } = await cloud.json(ORPHANS);
-  cloud.writeText('old.json', JSON.stringify({ command: 'orphans', orphans: [], unmanaged }));
   cloud.deny('acme-open/iam');
   expect((await night('orphans')).told).toEqual([]);
-  expect((await cloud.report(`${ORPHANS} --known old.json --out next.json`)).code).toBe(0);
   cloud.emulator.clearFaults();
   expect((await night('orphans')).told).toEqual([]);
   expect(readable(forge.issues[0]?.body)).toContain('allUsers');
-  expect((await cloud.report(`${ORPHANS} --known next.json`)).code).toBe(0);
 });
 
 test('the issue has the dangers each night, and the next steps', async () => {
