@@ -13,8 +13,6 @@ export interface BootstrapValues {
   readonly previewProject: string | null;
   readonly existingProjects: readonly string[];
   readonly additions: readonly PipelineGrant[];
-  /** The grants that the file of values has already. */
-  readonly granted: readonly PipelineGrant[];
 }
 
 export interface PipelineGrant {

@@ -63,7 +63,7 @@ export async function withPipelineIgnores(
   config: IgnoreConfig,
   verb: 'drift' | 'orphans',
 ): Promise<readonly DriftIgnore[]> {
-  // An older pipeline may have a playbook of that name. Without these entries, a report only has more findings.
+  // A playbook may have that name. Without these entries, a report only has more findings.
   const file = config.file === null ? null : await readAccessFile(dirname(config.file)).catch(() => null);
   const listed = (key: string) => file?.entries.filter(({ keys }) => keys[1] === key).map(({ value }) => value) ?? [];
   const ignore = (urn: string, reason: string) => ({ urn, field: null, until: null, reason, isImplied: true });

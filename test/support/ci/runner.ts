@@ -32,7 +32,6 @@ export interface Job {
   readonly permissions: Texts;
 }
 
-const DRIFT = 'infra-drift.yml';
 const REPOSITORY_VARIABLES = { INFRA_PROJECT_NUMBER: '1234567890' };
 
 const variablesSet = new WeakMap<FakeForge, Texts>();
@@ -116,7 +115,7 @@ function githubJobs(
   repository: string,
   forge: FakeForge,
   event: CiEvent,
-  file = event.name === 'schedule' && existsSync(join(repository, '.github/workflows', DRIFT)) ? DRIFT : 'infra.yml',
+  file = event.name === 'schedule' ? 'infra-drift.yml' : 'infra.yml',
   action = 'opened',
 ): Job[] {
   const { on, env, jobs } = readYaml(repository, '.github/workflows', file);

@@ -49,7 +49,7 @@ function endOf(exit: ExitCode, diagnostics: readonly Diagnostic[], report: Apply
   return { exit, codes: diagnostics.filter(isError).map((one) => one.code), report, diagnostics };
 }
 
-/** A failure to post changes no exit code: the job of an older pipeline may only read pull requests. */
+/** A failure to post changes no exit code: the apply has ended, and the job's token may be read-only. */
 export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
   if (end.codes.includes('DIGEST_STALE') && (await hasSucceededBefore(job))) {
     await sayRepeated(job);

@@ -14,7 +14,7 @@ import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import { wayOnAfter } from '../../../views/model/plan/way-on.ts';
 import { escapeText } from '../../../views/text.ts';
 import type { CommandResult } from '../../command.ts';
-import { readsAccessFile, writtenBootstrap } from '../init/bootstrap-name.ts';
+import { writtenBootstrap } from '../init/bootstrap-name.ts';
 import type { JobRequest } from './job-flags.ts';
 import { appliedIn, diagnosticsIn } from './run-verb.ts';
 
@@ -79,7 +79,7 @@ async function remedyFor(
   const details = detailsOf(found, code);
   if (details.length === 0 || !existsSync(join(cwd, ACCESS_FILE))) return null;
   const bootstrap = await writtenBootstrap(cwd);
-  if (bootstrap === null || !(await readsAccessFile(cwd, bootstrap))) return null;
+  if (bootstrap === null) return null;
   const hint = `For missing access, run \`infra init --access\`, add any grants that it leaves to you, have an administrator apply ${bootstrap}.yaml, and ${rerun}.`;
   return diagnostic(code, [lead, ...new Set(details)].join(' '), { severity: 'error', hint });
 }

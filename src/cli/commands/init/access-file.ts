@@ -4,6 +4,7 @@ import {
   type Document,
   isAlias,
   isCollection,
+  isMap,
   isScalar,
   isSeq,
   parseDocument,
@@ -15,7 +16,6 @@ import {
 import type { AccessEntry, PipelineAccess } from '../../../core/documents/pipeline-access.ts';
 import { groupBy } from '../../../core/graph.ts';
 
-/** The key of the lists. A file of an older release lacks it, and keeps each role's permissions under `reads`. */
 const LISTS = 'permissions';
 const LISTS_NOTE = ' Roles share a list as long as they need the same permissions.';
 
@@ -66,12 +66,12 @@ export function editedFile(text: string, change: AccessChange) {
     return document.toString({ lineWidth: 0 }).replaceAll('\n', text.includes('\r\n') ? '\r\n' : '\n');
   };
   const before = print();
-  const hasLists = document.has(LISTS);
-  for (const { keys, value, mark } of change.added.filter((one) => !(hasLists && isPermission(one))))
+  for (const { keys, value, mark } of change.added.filter((one) => !isPermission(one)))
     collectionAt(document, ['environments', ...keys], YAMLSeq).add(
       Object.assign(new Scalar(value), { comment: mark && ` ${mark}` }),
     );
-  const listedRoles = hasLists ? shareLists(document, rolesIn(change)) : [];
+  const roles = rolesIn(change);
+  const listedRoles = roles.length > 0 || document.has(LISTS) ? shareLists(document, roles) : [];
   const after = print();
   return { text: after, isChanged: after !== before, listedRoles };
 }
@@ -117,6 +117,8 @@ function sharingKey(role: Role): string {
 }
 
 function shareLists(document: Document, roles: readonly Role[]): readonly ListedRole[] {
+  // An anchor must stand before its aliases.
+  if (!document.has(LISTS) && isMap(document.contents)) document.contents.items.unshift(document.createPair(LISTS, {}));
   const lists = collectionAt(document, [LISTS], YAMLMap);
   const taken = new Set<unknown>();
   const nodeOf = ({ keys }: Role) => document.getIn(['environments', ...keys]);

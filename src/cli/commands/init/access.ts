@@ -8,7 +8,6 @@ import {
   type AccessEntry,
   type BootstrapValues,
   type DerivedAccess,
-  grantsIn,
   PREVIEWER,
 } from '../../../core/documents/pipeline-access.ts';
 import { SILENT_LISTENER } from '../../../library/caller.ts';
@@ -30,7 +29,6 @@ export interface AccessUpdate extends Omit<DerivedAccess, 'entries'> {
   readonly bootstrapFile: string;
   readonly added: readonly AccessEntry[];
   readonly unneeded: readonly AccessEntry[];
-  /** Empty for the file of an older release. */
   readonly listedRoles: readonly ListedRole[];
   /** The environment variables that each job needs. */
   readonly usedEnv: readonly string[];
@@ -52,8 +50,7 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
   if ((await lstat(path).catch(() => null))?.isFile() === false)
     throw failure('USAGE', `${ACCESS_FILE} is a folder or a symbolic link.`, 'move it away');
   const before = await readAccessFile(host.cwd);
-  const { cloud, identities, ...values } = await readBootstrap(host.cwd, `${name}.yaml`);
-  const bootstrap = { ...values, granted: grantsIn(before?.entries ?? []) };
+  const { cloud, identities, ...bootstrap } = await readBootstrap(host.cwd, `${name}.yaml`);
   const selection = await selectJobs(request, name, bootstrap);
   // Nothing needs cleaning up, so a signal may just end the process.
   const { signal } = new AbortController();

@@ -8,7 +8,7 @@ import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 export const USUAL_BOOTSTRAP = 'bootstrap';
 const NAMES = [USUAL_BOOTSTRAP, 'infra-bootstrap'];
 
-/** The name of the identity pool or federation, which every release of `init` has written. */
+/** The name of the identity pool or federation, which each bootstrap of `init` has. */
 const MARK = 'infra-{{ workload.repository_id }}';
 
 /** A file of the repository, to search in; null if it can't be read. An unknown encoding still shows its ASCII. */
@@ -28,7 +28,7 @@ export async function writtenBootstrap(cwd: string): Promise<string | null> {
 /** The written name, or else the first that no stack, file or playbook's `stack` has. Throws DiagnosticError. */
 export async function bootstrapName(cwd: string, stacks: readonly string[], playbooks: readonly string[]) {
   const written = await writtenBootstrap(cwd);
-  if (written !== null) return written;
+  if (written !== null) return requireBootstrap(cwd);
   const texts = await Promise.all(playbooks.map((path) => existingText(cwd, path)));
   for (const name of NAMES) {
     const asStack = new RegExp(`\\bstack"?: *["']?${name}(?![\\w.-])`);
@@ -39,12 +39,7 @@ export async function bootstrapName(cwd: string, stacks: readonly string[], play
   throw failure('USAGE', detail, 'rename one of them');
 }
 
-/** False for the bootstrap of a release that derived no access. */
-export async function readsAccessFile(cwd: string, bootstrap: string): Promise<boolean> {
-  return (await existingText(cwd, `${bootstrap}.yaml`))?.includes(ACCESS_FILE) === true;
-}
-
-/** The name of the bootstrap that `--access` works for. Throws DiagnosticError. */
+/** The name of the written bootstrap, which must grant the derived access. Throws DiagnosticError. */
 export async function requireBootstrap(cwd: string): Promise<string> {
   const name = await writtenBootstrap(cwd);
   if (name === null)
@@ -53,7 +48,10 @@ export async function requireBootstrap(cwd: string): Promise<string> {
       "--access is for a pipeline, and this folder has no bootstrap.yaml of init's.",
       "run it at the repository's root, or add --ci github or --ci gitlab",
     );
-  if (await readsAccessFile(cwd, name)) return name;
-  const detail = `${name}.yaml is of an older release, and does not read ${ACCESS_FILE}. Nothing was changed.`;
-  throw failure('USAGE', detail, 'follow the upgrade steps in docs/guides/upgrading.md of infra');
+  if ((await existingText(cwd, `${name}.yaml`))?.includes(ACCESS_FILE)) return name;
+  throw failure(
+    'USAGE',
+    `${name}.yaml does not read ${ACCESS_FILE}, so it would grant none of the derived roles. Nothing was changed.`,
+    "move it and the pipeline's files away, run infra init --ci again, and bring your own changes back",
+  );
 }

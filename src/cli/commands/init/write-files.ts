@@ -22,13 +22,7 @@ import {
   type Placeholder,
   vendoredPath,
 } from './answers.ts';
-import {
-  bootstrapName,
-  readsAccessFile,
-  requireBootstrap,
-  USUAL_BOOTSTRAP,
-  writtenBootstrap,
-} from './bootstrap-name.ts';
+import { bootstrapName, requireBootstrap, USUAL_BOOTSTRAP } from './bootstrap-name.ts';
 import { chooseCloud, choosePipeline, playbookByCloud, refuseFolderAsProject } from './choose-cloud.ts';
 import { ignoredAnswerWarnings } from './ignored-answers.ts';
 import { ownTarball } from './own-tarball.ts';
@@ -73,7 +67,6 @@ export async function initAccess({ host, flags }: Pick<Invocation, 'host' | 'fla
 /** Changes no file but that of the pipeline's access. Null if the person gave up, and nothing was written. */
 export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask): Promise<Initialised | null> {
   const { host, flags } = request;
-  if (flags.access && (await writtenBootstrap(host.cwd)) !== null) await requireBootstrap(host.cwd);
   const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(request) : null;
   const playbooks = config === null ? [] : await configuredPaths(host.cwd, config);
   const stack = flags.stack ?? (config && mainStack(config));
@@ -108,8 +101,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const vendored = vendoredPath(answers);
   const files = { ...scaffold, 'infra.schema.json': schemaText, ...(vendored !== null && { [vendored]: tarball }) };
   const created = await writeMissing(host.cwd, files);
-  const derives = answers.ci !== 'none' && (await readsAccessFile(host.cwd, bootstrap));
-  const access = derives ? await updateAccess(request, bootstrap) : null;
+  const access = answers.ci === 'none' ? null : await updateAccess(request, bootstrap);
   const written = access?.isWritten ? [...created, ACCESS_FILE] : created;
   const filled: Readonly<Record<string, string | undefined>> = { ...scaffold, [ACCESS_FILE]: access?.text };
   const kept = Object.keys(files).filter((path) => !written.includes(path));

@@ -1,9 +1,7 @@
 // Decides which of the steps' needs a pipeline is granted, and where. docs/guides/pipeline-roles.md has the rules.
 
-import { shortList } from '../../../core/diagnostics.ts';
 import {
   type AccessStep,
-  type BootstrapValues,
   type DeriveAccess,
   PLANNER,
   PREVIEWER,
@@ -19,7 +17,6 @@ import {
   BUCKET_READERS,
   creatorGrant,
   DELETES_PROJECT,
-  FORMER_WATCHER_ROLE,
   GRANTED_ABOVE_PROJECTS,
   isPublicRead,
   LINKS_BILLING,
@@ -56,7 +53,7 @@ export const deriveAccess: DeriveAccess = (given, bootstrap) => {
   const pipeline = new Pipeline(environments, bootstrap);
   for (const environment of environments) new EnvironmentAccess(environment, pipeline).derive();
   const proposals = distinct(pipeline.proposals).map((grant) => ({ ...grant, mark: markOf(grant.role) }));
-  const warnings = [...sharedProjects(environments, pipeline), ...pipeline.warnings(), ...formerWatcherRole(bootstrap)];
+  const warnings = [...sharedProjects(environments, pipeline), ...pipeline.warnings()];
   return { entries: distinct(pipeline.entries), proposals, warnings };
 };
 
@@ -93,18 +90,6 @@ function sharedProjects(environments: readonly EnvironmentNeeds[], pipeline: Pip
       ([project, own]) =>
         `${own.map(({ name }) => name).join(' and ')} share the project ${idOf(project)}, so the roles for one reach the other's resources. Give each environment its own.`,
     );
-}
-
-/** The role was derived, or else printed for a folder or organisation. Any other addition is the team's own choice. */
-function formerWatcherRole({ granted, additions, file }: BootstrapValues): readonly string[] {
-  const printed = additions.filter(({ place }) => /^(folders|organizations)\//.test(place));
-  const places = [...granted, ...printed]
-    .filter(({ identity, role }) => identity === WATCHER && role === FORMER_WATCHER_ROLE)
-    .map(({ place }) => place);
-  if (places.length === 0) return [];
-  return [
-    `The watcher still has ${FORMER_WATCHER_ROLE} on ${shortList(sorted(places))}, which can list secrets and data. The custom role infraWatcher replaces it. Delete the old role's lines now, and apply ${file} with --prune.`,
-  ];
 }
 
 class EnvironmentAccess {

@@ -20,8 +20,6 @@ export function watcherReadsIn(home: string): readonly string[] {
   return home.startsWith('projects/') ? WATCHER_READS : [...WATCHER_READS, ...WATCHER_READS_ABOVE_PROJECTS];
 }
 
-/** Older releases gave it to the watcher. It lists OAuth clients' secrets, Apigee's values and Data Access logs. */
-export const FORMER_WATCHER_ROLE = 'roles/iam.securityReviewer';
 /** Google counts the watcher's searches against the pipeline's own project. */
 export const API_CONSUMER = 'roles/serviceusage.serviceUsageConsumer';
 export const BILLING_READER = 'roles/billing.viewer';

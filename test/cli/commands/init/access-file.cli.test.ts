@@ -1,11 +1,10 @@
-// Where pipeline-access.yaml has the permissions of the custom roles, in a new file and in those of releases.
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+// Where pipeline-access.yaml has the permissions of the custom roles.
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { watcherReadsIn } from '../../../../src/providers/google/services/pipeline-roles.ts';
 import { edit, succeed } from '../../../support/ci/repository.ts';
-import { ROOT } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const FILE = 'pipeline-access.yaml';
@@ -146,33 +145,14 @@ test("an addition to a person's own alias keeps its lines, and leaves its anchor
   expect(dev.grants['projects/acme-dev']['apply-dev']).not.toContain('roles/storage.admin');
 });
 
-test.each(['0.12.0', '0.14.0', '0.15.0', '0.16.0'])(
-  'the file of %s only gains lines, in the form that it has',
-  async (release) => {
-    const { cwd, declare, derive, read, roles } = repositoryIn(temporaryFolder());
-    cpSync(join(ROOT, `fixtures/pipelines-${release}`), cwd, { recursive: true });
-    const before = read().split('\n');
-    declare('prod');
-    await derive();
-    const lost = read()
-      .split('\n')
-      .reduce((rest, line) => (rest[0] === line ? rest.slice(1) : rest), before);
-    expect(lost).toEqual([]);
-    expect(Object.keys(parse(read(), { maxAliasCount: 0 }))).toEqual(['environments']);
-    const granted = await roles();
-    expect([granted['dev Watcher'], granted['prod Watcher']]).toEqual([WATCHED, WATCHED]);
-    expect(granted['prod Reader']).toContain(BUCKET_READ);
-    expect(granted['dev Reader']).not.toContain(BUCKET_READ);
-    expect(await derive()).toContain(`Kept ${FILE}`);
-  },
-);
-
-test("a new file gives an older release's bootstrap the same roles", async () => {
-  const { cwd, declare, derive, listCount, roles } = repositoryIn(temporaryFolder());
-  cpSync(join(ROOT, 'fixtures/pipelines-0.12.0'), cwd, { recursive: true });
-  writeFileSync(join(cwd, FILE), '');
-  declare();
-  await derive();
-  expect(listCount()).toBe(3);
-  expect(await roles()).toEqual(await (await twoProjects()).roles());
+test('a file that writes out the permissions of each role gets the lists, and loses no permission', async () => {
+  const { cwd, derive, listCount, read, roles } = await twoProjects();
+  const { environments } = parse(read());
+  writeFileSync(join(cwd, FILE), stringify({ environments }, { aliasDuplicateObjects: false }));
+  edit(cwd, FILE, '- pubsub.topics.get', '- dns.changes.get\n        - pubsub.topics.get');
+  const before = await roles();
+  expect(Object.values(before).flat()).toContain('dns.changes.get');
+  expect(await derive()).toContain(`Wrote ${FILE}`);
+  expect([await roles(), listCount()]).toEqual([before, 4]);
+  expect(await derive()).toContain(`Kept ${FILE}`);
 });

@@ -1,11 +1,10 @@
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { CURATED, GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import { edit, succeed } from '../../../support/ci/repository.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
-import { ROOT } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const FILE = 'pipeline-access.yaml';
@@ -478,14 +477,14 @@ test.each([
   expect(read()).toBe(before);
 });
 
-test("beside an older release's bootstrap, nothing is derived", async () => {
-  const cwd = temporaryFolder();
-  cpSync(join(ROOT, 'fixtures/pipelines-0.11.0'), cwd, { recursive: true });
-  for (const flags of [[], ['--ci', 'github', '--source', './../infra.tgz']])
-    expect(await infraInside(['init', '--access', ...flags], { cwd })).toMatchObject({
+test('beside a bootstrap that does not read the file, nothing is derived', async () => {
+  const { cwd } = await repository([TOPIC]);
+  edit(cwd, 'bootstrap.yaml', /pipeline-access/g, 'roles');
+  rmSync(join(cwd, FILE));
+  for (const line of ['init --access', 'init --ci github --source ./../infra.tgz'])
+    expect(await infraInside(line.split(' '), { cwd })).toMatchObject({
       code: 3,
-      stderr: expect.stringContaining('upgrading.md'),
+      stderr: expect.stringMatching(/does not read pipeline-access.yaml.*run infra init --ci again/s),
     });
-  await succeed('init --ci github --source ./../infra.tgz', { cwd });
   expect(existsSync(join(cwd, FILE))).toBe(false);
 });

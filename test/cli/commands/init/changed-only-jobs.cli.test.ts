@@ -1,6 +1,6 @@
 // Two teams share the pipeline of `init --changed-only`. Its jobs run as written, with their own checkouts of a real repository.
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { EXIT } from '../../../../src/library/exit-codes.ts';
@@ -11,7 +11,6 @@ import { runInOrder } from '../../../support/ci/runner.ts';
 import { ORG, openCloudInside } from '../../../support/cloud/google.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
-import { ROOT } from '../../../support/program/cli-process.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 
@@ -55,11 +54,8 @@ const appliedCompany = rewinding(async () => {
   return { cloud, cwd, env };
 });
 
-async function openCompany(kind: ForgeKind, hasTestMerge: boolean, writtenBy?: string) {
+async function openCompany(kind: ForgeKind, hasTestMerge: boolean) {
   const { cloud, cwd, env } = await appliedCompany();
-  if (writtenBy !== undefined)
-    for (const path of ['.github', '.gitlab-ci.yml'])
-      cpSync(join(ROOT, `fixtures/pipelines-${writtenBy}`, path), join(cwd, path), { recursive: true });
   const forge = await new FakeForge(kind).start();
   const history = new History(cwd, forge, (argv, checkout, job) =>
     infraInside(argv, { cwd: checkout, env: { ...job.env, ...env } }),
@@ -224,13 +220,3 @@ test("GitLab's plan job fails without a base", async () => {
   });
   expect(forge.requests).toEqual([]);
 });
-
-test.each(FORGES.flatMap((kind) => ['0.15.0', '0.16.0'].map((release) => [kind, release] as const)))(
-  '%s: the pipeline of %s still plans and applies only the changed stacks, and checks all at night',
-  async (kind, writtenBy) => {
-    const { history, pass, reviewedMerge, releases } = await openCompany(kind, kind === 'github', writtenBy);
-    expect(await pass(await reviewedMerge(history.open(release('cart', 'v2'))))).toEqual(CART);
-    expect(await releases()).toBe('v2 v2 v1 v1');
-    expect(await pass(NIGHT)).toEqual([...CART, ...PAY].sort());
-  },
-);

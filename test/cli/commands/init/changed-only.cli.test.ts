@@ -133,7 +133,6 @@ test.each([
 test.each(FORGES)('%s: a file of a pipeline without the flag must be moved away first', async (kind) => {
   const cwd = folderWith();
   await succeed(`${INIT} ${kind}`, { cwd });
-  // As releases up to 0.17.0 wrote it.
   if (kind === 'github') edit(cwd, '.github/workflows/infra-drift.yml', ' --unapplied', '');
   const line = `${INIT} ${kind} --changed-only`;
   for (const file of kind === 'github' ? [WORKFLOW, '.github/workflows/infra-drift.yml'] : ['.gitlab-ci.yml']) {

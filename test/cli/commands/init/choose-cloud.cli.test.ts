@@ -1,10 +1,8 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { FakeForge, FORGE_TOKEN } from '../../../support/ci/forge.ts';
 import { planAndApply, succeed } from '../../../support/ci/repository.ts';
-import { COPIED_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { FOLDER, openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { runInfra } from '../../../support/program/cli-host.ts';
@@ -79,7 +77,7 @@ test('a comment about Yandex does not make a playbook one for Yandex', async () 
   expect(read('playbook.yaml')).toContain('google.pubsub');
 });
 
-test("init's next steps work, and a released guide's jobs post a plan and find a stray, without a write", async () => {
+test("init's next steps work, and a team's own jobs post a plan and find a stray, without a write", async () => {
   const cloud = await openYcCloudInside();
   for (const path of ['playbook.yaml', '.config']) rmSync(join(cloud.folder, path), { recursive: true });
   const { next_steps: nextSteps } = await cloud.json(`init --provider yandex --folder-id ${FOLDER}`);
@@ -92,13 +90,12 @@ test("init's next steps work, and a released guide's jobs post a plan and find a
 
   const forge = await new FakeForge('github').start();
   const pull = forge.open();
-  const steps: { if?: string; run?: string }[] = parse(COPIED_WORKFLOW).jobs.check.steps;
-  for (const { if: condition = '', run = '' } of steps.filter((step) => step.run?.startsWith('infra '))) {
-    const event = condition.includes('schedule')
-      ? ({ name: 'schedule' } as const)
-      : ({ name: 'pull_request', pull } as const);
-    expectExit(await cloud.run(run.split(' ').slice(1), { ...forge.variables(event), GITHUB_TOKEN: FORGE_TOKEN }), 0);
-  }
+  for (const [line, event] of [
+    ['ci plan --stack prod -- --prune', { name: 'pull_request', pull }],
+    ['ci drift --stack prod -- --who', { name: 'schedule' }],
+    ['ci orphans --all -- --unmanaged --who', { name: 'schedule' }],
+  ] as const)
+    expectExit(await cloud.run(line.split(' '), { ...forge.variables(event), GITHUB_TOKEN: FORGE_TOKEN }), 0);
   const about = (text: string) => ({ body: expect.stringContaining(text) });
   expect([pull.comments, forge.issues]).toMatchObject([[about('worker-prod')], [about('worker-prod'), about('stray')]]);
   expect(writesOf(cloud)).toEqual([]);

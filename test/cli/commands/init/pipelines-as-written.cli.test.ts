@@ -1,15 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type CiEvent, FakeForge, FORGES } from '../../../support/ci/forge.ts';
 import { admits } from '../../../support/ci/identities.ts';
-import { openPull } from '../../../support/ci/pull.ts';
 import { initialised, succeed } from '../../../support/ci/repository.ts';
-import { argumentsOf, jobFor, jobsFor, orphansJob } from '../../../support/ci/runner.ts';
-import { infraInside } from '../../../support/program/cli-host.ts';
-import { environment, ROOT } from '../../../support/program/cli-process.ts';
+import { jobFor, jobsFor, orphansJob } from '../../../support/ci/runner.ts';
+import { environment } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const WORKFLOW = '.github/workflows/infra.yml';
@@ -58,21 +56,6 @@ test.each(FORGES.flatMap((kind) => [[kind, ''] as const, [kind, ' --changed-only
   },
 );
 
-test.each([
-  ['github', WORKFLOW],
-  ['gitlab', '.gitlab-ci.yml'],
-])('%s: no new bootstrap locks out the nightly job of 0.3.0, which is the planner', async (kind, file) => {
-  const beside = async (release: string) => {
-    const cwd = temporaryFolder();
-    cpSync(join(ROOT, `fixtures/pipelines-${release}`, file), join(cwd, file));
-    return { cwd, init: () => infraInside(['init', '--ci', kind, '--source', './../infra.tgz'], { cwd }) };
-  };
-  const { cwd, init } = await beside('0.3.0');
-  expect(await init()).toMatchObject({ code: 3, stderr: expect.stringContaining(`move ${file} away`) });
-  rmSync(join(cwd, file));
-  expect([await init(), await (await beside('0.16.0')).init()]).toMatchObject([{ code: 0 }, { code: 0 }]);
-});
-
 test('GitHub can disable the schedule of a quiet repository without stopping plan and apply', async () => {
   const { cwd } = await initialised('github');
   const eventsOf = (path: string) => Object.keys(parse(readFileSync(join(cwd, path), 'utf8')).on);
@@ -107,35 +90,6 @@ test.each(FORGES)('%s: a tarball that git ignored is named, with the remedy', as
   const ended = spawnSync('bash', ['--norc', '-ec', install], { cwd, env: environment(cwd, env), encoding: 'utf8' });
   expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining(remedy) });
 });
-
-const RELEASED = FORGES.flatMap((kind) =>
-  ['0.3.0', '0.11.0', '0.12.0', '0.14.0', '0.17.0'].map((release) => [kind, release] as const),
-);
-
-/** Since 0.12.0 an apply job has a preflight, which asks for the topic's API. */
-const API_STEP = `  - step: api
-    action: google.serviceusage.services.enable
-    input: { project_id: acme-shop, service: pubsub.googleapis.com }
-`;
-
-test.each(RELEASED)(
-  '%s: the pipeline that %s wrote still plans, applies and looks for drift',
-  async (kind, release) => {
-    const { forge, cwd, pull } = await openPull(kind);
-    cpSync(join(ROOT, `fixtures/pipelines-${release}`), cwd, { recursive: true });
-    writeFileSync(join(cwd, 'playbook.yaml'), readFileSync(join(cwd, 'p.yaml'), 'utf8') + API_STEP);
-    const run = async (event: CiEvent) => {
-      const job = jobFor(cwd, forge, event);
-      const env = { ...job.env, INFRA_EVENTLOG: '' };
-      const { code, stdout, stderr } = await infraInside([...argumentsOf(job), '--emulator'], { cwd, env });
-      expect(code, stdout + stderr).toBe(0);
-      return stdout + stderr;
-    };
-    await run({ name: 'pull_request', pull });
-    expect(await run(forge.merge(pull))).toContain('3 created');
-    expect(await run({ name: 'schedule' })).toContain('No drift issue is open');
-  },
-);
 
 test("GitLab's file has no null, which its schema refuses", async () => {
   const cwd = temporaryFolder();

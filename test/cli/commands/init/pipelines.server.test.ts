@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { FakeForge, FORGES } from '../../../support/ci/forge.ts';
 import { initialised, succeed } from '../../../support/ci/repository.ts';
 import { jobFor } from '../../../support/ci/runner.ts';
-import { COPIED_WORKFLOW, WATCH_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
+import { WATCH_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
 import { environment } from '../../../support/program/cli-process.ts';
 import { npmPack } from '../../../support/program/npm-pack.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -71,7 +71,6 @@ test("the checkouts of --changed-only in GitLab's jobs pass shellcheck", async (
 test('the workflows for Yandex Cloud pass actionlint, and the install of yc passes shellcheck', async () => {
   const cwd = temporaryFolder();
   await succeed('init --ci github --provider yandex --source ./../infra.tgz', { cwd });
-  writeFileSync(join(cwd, '.github/workflows/copied.yml'), COPIED_WORKFLOW);
   writeFileSync(join(cwd, '.github/workflows/terraform.yml'), WATCH_WORKFLOW);
   execFileSync('git', ['init', '--quiet'], { cwd });
   expectNoFindings('actionlint', [], cwd);

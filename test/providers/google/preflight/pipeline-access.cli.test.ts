@@ -1,15 +1,11 @@
 // The derived access at work on the emulator. test/cli/commands/init/access.cli.test.ts has its rules.
-import { cpSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { edit } from '../../../support/ci/repository.ts';
-import { ACCOUNT, ORG, openCloudInside, TOKEN } from '../../../support/cloud/google.ts';
+import { ACCOUNT, ORG, TOKEN } from '../../../support/cloud/google.ts';
 import { google, type Step } from '../../../support/cloud/playbooks.ts';
 import { openRealisticCloud } from '../../../support/cloud/realistic.ts';
-import { ROOT } from '../../../support/program/cli-process.ts';
 import { SLOW } from '../../../support/scenes/realistic.ts';
 import { SHOP } from '../../../support/scenes/watching.ts';
-import { accountOf, apply, bootstrap, PERSON, pointAtEmulator } from '../support/pipeline.ts';
+import { accountOf, apply, bootstrap, PERSON } from '../support/pipeline.ts';
 
 const ADDRESS = google('ip', 'compute.addresses.ensure', { name: `${SHOP}/regions/europe-west1/addresses/web` });
 const RING = google('ring', 'cloudkms.keyRings.ensure', { name: `${SHOP}/locations/europe-west1/keyRings/main` });
@@ -46,27 +42,3 @@ test('without the search, the watcher may list the locations of each API that ne
   const lists = cloud.emulator.requests.filter(({ path }) => /\/(locations|regions)$/.test(path));
   expect(lists.map(({ status }) => status)).toEqual(Array(6).fill(200));
 });
-
-test(
-  "a bootstrap of 0.12.0 grants the watcher's custom role, and the advice revokes securityReviewer",
-  SLOW,
-  async () => {
-    const cloud = await openCloudInside({
-      seed: { organizations: [{ id: '42', displayName: 'acme.example' }], billingAccounts: [] },
-    });
-    cpSync(join(ROOT, 'fixtures/pipelines-0.12.0'), cloud.folder, { recursive: true });
-    cloud.write({
-      steps: [google('topic', 'pubsub.topics.ensure', { name: 'projects/acme-ci/topics/{{ infra.stack }}' })],
-    });
-    pointAtEmulator(cloud);
-    await apply(cloud, 'bootstrap.yaml');
-    const warnings = async () => (await cloud.report('init --access')).access.warnings.join('\n');
-    const roles = () => JSON.stringify(cloud.state.policies).match(/securityReviewer|infraWatcher4711/g);
-    expect(roles()).toEqual(['securityReviewer']);
-    expect(await warnings()).toMatch(/securityReviewer on projects.acme-ci, .*secrets.*bootstrap.yaml with --prune/);
-    edit(cloud.folder, 'pipeline-access.yaml', /.*securityReviewer\n/g, '');
-    expect(await warnings()).not.toContain('securityReviewer');
-    await apply(cloud, 'bootstrap.yaml --prune');
-    expect(roles()).toEqual(['infraWatcher4711']);
-  },
-);

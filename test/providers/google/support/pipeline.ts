@@ -24,7 +24,7 @@ export async function bootstrap(cloud: Cloud): Promise<void> {
   await apply(cloud, 'bootstrap.yaml');
 }
 
-export function pointAtEmulator(cloud: Cloud): void {
+function pointAtEmulator(cloud: Cloud): void {
   const access = `auth: { type: bearer, token_env: INFRA_TEST_TOKEN }\n  endpoint: ${cloud.emulator.url}`;
   cloud.writeText('bootstrap.yaml', cloud.readText('bootstrap.yaml').replace('auth: { type: gcp_adc }', access));
 }
