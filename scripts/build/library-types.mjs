@@ -31,7 +31,7 @@ const REPORTS = {
   show: 'ShowReport',
   history: 'HistoryReport',
 };
-/** The schemas also describe the documents of earlier releases, which lack these keys. */
+/** The schemas also describe stored plans, which may lack these keys. */
 const ALWAYS_PRESENT = ['outputs'];
 /** Only commands that the library lacks have these. */
 const OTHER_EVENTS = ['owned_result', 'inventory_result', 'import_result'];

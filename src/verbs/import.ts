@@ -42,7 +42,7 @@ export interface ImportRequest extends InventoryRequest {
   readonly unmanaged?: UnmanagedQuery | undefined;
   /** Set if Terraform's states own resources too: the warnings about those states, and their secrets. */
   readonly ofStates?: { readonly warnings: readonly Diagnostic[]; readonly secrets: readonly string[] } | undefined;
-  /** Set under `--short`. Scripts of the first releases expect NoETL's form without it. */
+  /** Set under `--short`. Without it, the playbook has NoETL's form. */
   readonly short?: (ShortForm & { readonly catalogues: Catalogues }) | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
   readonly completeCommands?: (line: Hint) => string;

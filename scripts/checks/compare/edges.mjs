@@ -23,11 +23,7 @@ export function keepingPlans(checkout) {
 /** For each step, the steps that it waits for, each with the sorts of edge that ask for more than order. */
 export function edgesOf({ steps }) {
   const waitsOf = (item) => {
-    const edges = [
-      { sort: 'dependency', to: item.dependsOn },
-      { sort: 'order', to: item.after },
-      ...(item.edges ?? edgesInFields(item)),
-    ];
+    const edges = [{ sort: 'dependency', to: item.dependsOn }, { sort: 'order', to: item.after }, ...item.edges];
     const sorts = new Map();
     for (const { sort, to } of edges)
       for (const address of [to].flat().filter((one) => steps.has(one)))
@@ -40,15 +36,4 @@ export function edgesOf({ steps }) {
 function describe(sorts) {
   const stricter = [...sorts].filter((sort) => sort !== 'order' && sort !== 'callersGrant');
   return stricter.sort().join(', ') || 'order';
-}
-
-/** Up to 0.7.0, each sort of edge was a field of the step. */
-function edgesInFields({ sharedAfter = [], awaits = [], phaseOne = [], earlierPhase = [], sharesWith = [] }) {
-  return [
-    { sort: 'order', to: sharedAfter.flat() },
-    { sort: 'user', to: awaits },
-    { sort: 'phaseOne', to: phaseOne },
-    { sort: 'earlierEnvironment', to: earlierPhase },
-    { sort: 'sharedResource', to: sharesWith },
-  ];
 }

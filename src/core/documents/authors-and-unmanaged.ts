@@ -76,9 +76,12 @@ export interface OrphanAccess {
   readonly keys: number;
 }
 
+type Summarised = 'created_at' | 'summary' | 'labels';
+
 /** A live resource that no stack owns. `urn` and `kind` are null if `infra` has no kind for such a resource. */
 export interface UnmanagedEntry
-  extends Omit<Printed<typeof unmanaged>, 'dangers' | 'danger_details' | 'used_by' | 'price'>,
+  extends Omit<Printed<typeof unmanaged>, Summarised | 'dangers' | 'danger_details' | 'used_by' | 'price'>,
+    Partial<Pick<Printed<typeof unmanaged>, Summarised>>,
     Priced {
   readonly used_by?: readonly ResourceUser[] | null;
   /** The dangers that its create would have, with those of its grants. Gravest first. */

@@ -438,7 +438,7 @@ export function whyTerraformMayOwn({ gaps = [] }: OrphansReport): readonly Gap[]
   return gaps.filter(({ reason }) => UNSEEN_CLAIMS.includes(reason));
 }
 
-export type OwnedEntry = Printed<typeof owned> & Pick<ShownResource, 'step' | 'stacks'>;
+export type OwnedEntry = Printed<typeof owned>;
 export type OwnedReport = SharedKeys<Report<'log owned'>, 'owned'> & { readonly owned: readonly OwnedEntry[] };
 
 type Envelope = 'format_version' | 'command';

@@ -9,7 +9,7 @@ const MAX_LINE = 80;
 const MAX_VALUES = 6;
 const RESULT_TRAITS = ['output only', 'set by Google'];
 
-/** JSON keeps the released words, because scripts read them. People get the words of the manual. */
+/** The words for people, by those of the JSON. */
 const TRAIT_WORDS: Readonly<Record<string, string>> = {
   fixed: 'immutable',
   'some changes are fixed': 'immutable for some changes',

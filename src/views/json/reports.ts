@@ -221,7 +221,7 @@ export function copiedDocument({ from, to, rows, copied, head, diagnostics }: Co
   return envelope('log copy', { from, to, rows, copied, head }, diagnostics);
 }
 
-/** Releases took a member for a URN without a history, so its document has those two keys as well. */
+/** The schema of `why` has `urn` and `history` in every document, also in a member's. */
 export function whyDocument(
   report: AccessReport | { subject: string; entries: readonly HistoryEntry[]; diagnostics: readonly Diagnostic[] },
 ): Report<'why'> {

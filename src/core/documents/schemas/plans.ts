@@ -249,7 +249,7 @@ export const PLAN_KEYS = {
   other_stacks: z.optional(texts),
   batches: listOf({ request: text, addresses: texts }),
   undeclared,
-  /** The values of the playbook's `outputs`. Plans that earlier versions stored lack this key. */
+  /** The values of the playbook's `outputs`. A stored plan may lack this key. */
   outputs: z.optional(object),
   /** Missing if no stack of the plan publishes outputs. */
   output_changes: outputChanges,

@@ -86,13 +86,13 @@ export const unmanaged = named('unmanaged', {
   urn: maybeText,
   name: text,
   kind: maybeText,
-  /** Releases up to 0.11.0 did not print this key and the next three. Null if the cloud does not tell. */
-  created_at: z.optional(maybeText),
+  /** Null if the cloud does not tell. */
+  created_at: maybeText,
   /** Its telling fields, for people: `2000 GB pd-ssd`. */
-  summary: z.optional(maybeText),
-  labels: z.optional(z.record(text, text)),
+  summary: maybeText,
+  labels: z.record(text, text),
   /** `address` is a step's or Terraform's. Null if no user is known, and the users could not be checked. */
-  used_by: z.optional(z.nullable(listOf({ urn: maybeText, stack: maybeText, address: maybeText }))),
+  used_by: z.nullable(listOf({ urn: maybeText, stack: maybeText, address: maybeText })),
   /** The dangers that a plan would give its create, with those of its grants. Both keys are missing if it has none. */
   dangers: z.optional(z.array(z.enum(DANGER_KINDS))),
   danger_details: z.optional(listOf({ kind: z.enum(DANGER_KINDS), text })),
@@ -101,8 +101,7 @@ export const unmanaged = named('unmanaged', {
   ...KNOWN,
 });
 const OWNED_KEYS = { ...ORPHAN_KEYS, provider: text, resource_id: maybeText };
-/** Releases up to 0.7.0 did not print `step` and `stacks`. */
-export const owned = named('owned', { ...OWNED_KEYS, step: z.optional(maybeText), stacks: z.optional(texts) });
+export const owned = named('owned', { ...OWNED_KEYS, step: maybeText, stacks: texts });
 const { last_desired: _applied, ...SHOWN_KEYS } = OWNED_KEYS;
 export const shown = named('shown', {
   ...SHOWN_KEYS,
@@ -251,7 +250,7 @@ const REPORTS = {
     aliases: listOf({ resource_id: text, urns: texts }),
     grants: z.array(grant),
     unmanaged: z.optional(z.array(unmanaged)),
-    /** The `name` of each unmanaged resource whose dangers could not all be read. Releases up to 0.10.0 read none. */
+    /** The `name` of each unmanaged resource whose dangers could not all be read. */
     unread_dangers: z.optional(texts),
     ...SEARCHED,
   },

@@ -18,8 +18,8 @@ import {
 import { plant } from '../../../support/yandex-services/others.ts';
 import { theOne } from '../../../support/yandex-services/steps.ts';
 
-/** The requests or commands of release 0.12.0 in the same worlds. */
-const RELEASED = {
+/** The most requests or commands in these worlds, without the reads of the surroundings. */
+const BUDGET = {
   google: { plan: 3, playbook: 21, state: 21 },
   yandex: { plan: 3, playbook: 68, state: 68 },
 };
@@ -81,7 +81,7 @@ test.each(WAYS)(
   async (way, forge) => {
     const cloud = await openGoogleTeam();
     await cloud.report('plan playbook.yaml');
-    expect(cloud.requests.length).toBeLessThanOrEqual(RELEASED.google.plan);
+    expect(cloud.requests.length).toBeLessThanOrEqual(BUDGET.google.plan);
     const words = way === 'state' ? await googleBesideState(cloud) : 'playbook.yaml';
     const bob = changing(cloud);
     const hiddenValue: Change = ['drift', /DATABASE_URL.*by bob@/s, () => pointServiceAt(cloud, 'staging')];
@@ -108,7 +108,7 @@ test.each(WAYS)(
       ...(way === 'state' ? [hiddenValue] : []),
     ];
     const sent = () => cloud.requests.length;
-    await play(forge, { cloud, words, sent, mostInQuietNight: RELEASED.google[way] + 10, changes });
+    await play(forge, { cloud, words, sent, mostInQuietNight: BUDGET.google[way] + 10, changes });
   },
   120_000,
 );
@@ -118,7 +118,7 @@ test.each(WAYS)(
   async (way, forge) => {
     const cloud = await openYandexTeam();
     await cloud.report('plan playbook.yaml');
-    expect(cloud.commands.length).toBeLessThanOrEqual(RELEASED.yandex.plan);
+    expect(cloud.commands.length).toBeLessThanOrEqual(BUDGET.yandex.plan);
     const words = way === 'state' ? await yandexBesideState(cloud) : 'playbook.yaml';
     const service_account_id = theOne(cloud, 'iam service-account').id;
     const apiKey = (id: string): Change => [
@@ -134,7 +134,7 @@ test.each(WAYS)(
       ...(way === 'state' ? [hiddenValue] : []),
     ];
     const [sent, accounts] = [() => cloud.commands.length, 1];
-    await play(forge, { cloud, words, sent, mostInQuietNight: RELEASED.yandex[way] + 2 + accounts, changes });
+    await play(forge, { cloud, words, sent, mostInQuietNight: BUDGET.yandex[way] + 2 + accounts, changes });
   },
   120_000,
 );

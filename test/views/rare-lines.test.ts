@@ -1,4 +1,4 @@
-// Lines that `npm run compare` does not reach, in the words of 0.9.0.
+// Lines that `npm run compare` does not reach.
 import { expect, test } from 'vitest';
 import { ofField } from '../../src/core/changes/field-dangers.ts';
 import { hintText, mention, sentence } from '../../src/core/command-hints.ts';
