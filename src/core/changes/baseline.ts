@@ -206,10 +206,9 @@ export interface Judge {
 /**
  * The fields that no step declares, and whose live values in `now` differ from the `baseline`, including the fields
  * that were set or cleared since. Each has its verdict: `counts` only selects which dangers a change may be labelled
- * with. `adopt`, `--revert` and facts go by this list. It keeps the differences that are no change, because released
- * digests cover them.
+ * with. A field is left out if both values mean the same, or if the cloud has moved it.
  */
-export function differencesSince(
+export function changesSince(
   baseline: Baseline,
   now: UndeclaredFields,
   judge: Judge,
@@ -228,18 +227,12 @@ export function differencesSince(
       ? [{ isMovedByCloud: true }]
       : now.valueChangesOf({ keys, before, after: restored(mark, value), former });
     const verdict = verdictOfField(values, change.danger !== null);
-    if (verdict !== null) return { ...change, verdict };
-    return change.isOfPresence ? [] : { ...change, verdict: 'harmless', isNoChange: true };
+    return verdict === null ? [] : { ...change, verdict };
   });
 }
 
-export function isMovedByCloud(path: string, { moved = [] }: FoundFields): boolean {
+function isMovedByCloud(path: string, { moved = [] }: FoundFields): boolean {
   return moved.some((field) => isAtOrBelow(path, field.path));
-}
-
-/** The differences that `drift` reports. */
-export function changesSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
-  return differencesSince(baseline, now, judge).filter(({ isNoChange }) => !isNoChange);
 }
 
 /** The recorded fields whose marks differ from the baseline's. */
@@ -330,9 +323,9 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
  * is left out.
  */
 export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
-  // A value is no less dangerous for being a default.
-  const values = { ...now, valueChangesOf: () => [{}] };
-  return differencesSince({}, values, judge, isStandingDanger).filter(
+  // A value is no less dangerous for being a default, or one that the cloud moves.
+  const values = { ...now, moved: [], valueChangesOf: () => [{}] };
+  return changesSince({}, values, judge, isStandingDanger).filter(
     ({ danger, isOfPresence }) => danger !== null && !isOfPresence,
   );
 }

@@ -66,8 +66,6 @@ export interface UnmanagedField {
   readonly verdict: FieldVerdict;
   /** The field had a value in the baseline. Like `why`, this is not part of the JSON. */
   readonly wasSet: boolean;
-  /** Nobody has changed it: both values mean the same, or the cloud has moved it. `drift` leaves such a field out. */
-  readonly isNoChange?: true;
   /** Only an empty value, such as `false` or `{}`, has come or gone. No plan warns of that. */
   readonly isOfPresence?: true;
   /** Beside Terraform: an entry that no part of its list has, although the parent's copy may have it. */

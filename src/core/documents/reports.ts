@@ -64,8 +64,6 @@ export interface DriftEntry
   readonly pipelineVariables?: readonly PipelineVariable[];
   /** Beside a state: only its existence was checked. Not part of the JSON. */
   readonly isUncompared?: boolean;
-  /** `--revert` would put back a value that the report leaves out, such as an autoscaler's. Not part of the JSON. */
-  readonly hasUnlistedChange?: boolean | undefined;
   /** The `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
   readonly irreversible?: readonly Irreversible[];
   /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */

@@ -30,7 +30,7 @@ export function acceptedDriftNote(run: PlannedStep): readonly Diagnostic[] {
   const earlier = isAdopting(run) ? newestEntry(run) : null;
   if (live === null || earlier === null) return [];
   const declared = recordsDeclared(run) ? driftFrom(earlier.lastDesired, live, item.declaration.fields) : {};
-  const undeclared = changesToAccept(run, earlier).filter(({ isNoChange }) => !isNoChange);
+  const undeclared = changesToAccept(run, earlier);
   const accepted = Object.keys(declared).flatMap((field) => acceptedPartsOf(run, field));
   const paths = new Set([...accepted, ...undeclared.map(({ path }) => path)]);
   if (paths.size === 0) return [];

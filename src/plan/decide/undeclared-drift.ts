@@ -1,6 +1,6 @@
 // A plan's view of the undeclared fields that have changed since the baseline. It needs no read beyond the step's own.
 
-import { differencesSince, type UndeclaredFields } from '../../core/changes/baseline.ts';
+import { changesSince, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { unwatchedValues } from '../../core/changes/open-edits.ts';
@@ -36,7 +36,7 @@ export function undeclaredDriftOf({ prepared, ports }: PlanContext, run: Decided
   const baseline = entry?.memory?.baseline;
   if (entry === null || baseline === undefined || namesakeOf(entry, live) !== null) return null;
   const { undeclared } = live;
-  const changesIn = (fields: UndeclaredFields, since = baseline) => differencesSince(since, fields, judgeOf(run));
+  const changesIn = (fields: UndeclaredFields, since = baseline) => changesSince(since, fields, judgeOf(run));
   const reported = changesIn(undeclared(unwatchedValues(entry)));
   if (reported.length === 0) return null;
 

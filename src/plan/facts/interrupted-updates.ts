@@ -1,4 +1,4 @@
-import { differencesSince, type Judge } from '../../core/changes/baseline.ts';
+import { changesSince, type Judge } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { Observation } from '../../core/steps/action-spec.ts';
@@ -40,8 +40,8 @@ export function sideEffectsOf(
     !earlierDrift.some((change) => isAtOrBelow(path, change.path));
   // If the run has recorded a part of its update, that fact's baseline has the effects of that part.
   const ofPart = logged?.lastExecutionId === fact.execution_id ? logged.memory?.baseline : undefined;
-  const sincePart = ofPart && differencesSince(ofPart, now, judge).map(({ path }) => path);
-  return differencesSince(baseline, now, judge)
+  const sincePart = ofPart && changesSince(ofPart, now, judge).map(({ path }) => path);
+  return changesSince(baseline, now, judge)
     .filter((change) => isSideEffect(change) || sincePart?.includes(change.path) === false)
     .map(({ path }) => path);
 }

@@ -1,4 +1,4 @@
-import { differencesSince, fingerprint, type Judge, type UndeclaredFields } from '../../core/changes/baseline.ts';
+import { changesSince, fingerprint, type Judge, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { Baseline, OpenChange, ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { canonicalJson } from '../../core/values/value.ts';
@@ -30,7 +30,7 @@ export function undeclaredDifferences(
 ): readonly DriftedField[] {
   const markIn = ({ settings }: UndeclaredFields, path: string) =>
     fingerprint(canonicalJson(settings.find((setting) => setting.path === path)?.mark ?? null));
-  const changed = differencesSince(baseline, now, judge).map(({ path }) => {
+  const changed = changesSince(baseline, now, judge).map(({ path }) => {
     const mark = markIn(now, path);
     return { path, mark, isLate: mark !== markIn(read, path) };
   });

@@ -134,7 +134,6 @@ async function checkSubject(request: CheckRequest, subject: DriftSubject, around
           unloggablePaths: unloggable.map(filter.path),
           hasLostData: owned !== null && !isSecretVersion && hasLostData(around.ownership, owned, seen),
           irreversible: undeclared.irreversible.map((one) => ({ ...one, paths: one.paths.map(filter.path) })),
-          hasUnlistedChange: undeclared.hasUnlistedChange,
         }),
     resource: live?.resource ?? null,
     modified: live === null || (live.change.kind === 'none' && unmanaged.length === 0) ? null : { live, unmanaged },

@@ -1,8 +1,8 @@
 // The expectation of a resource that the log owns, or that a playbook declares.
 
 import {
+  changesSince,
   dangerousValues,
-  differencesSince,
   type Judge,
   omissionsOf,
   type UndeclaredFields,
@@ -44,16 +44,11 @@ export function expectationOfLog(owned: Owned | null, declaredBy: Step | undefin
 }
 
 function driftSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): UndeclaredDrift {
-  const differences = differencesSince(baseline, now, judge);
-  const changes = differences.filter(({ isNoChange }) => !isNoChange);
-  const isChanged = (path: string) => changes.some((change) => change.path === path);
-  const { unknown, undone } = undoOfChanges(baseline, now, differences, []);
+  const changes = changesSince(baseline, now, judge);
+  const { unknown, undone } = undoOfChanges(baseline, now, changes, []);
   const irreversible = [
     ...unknown.map((field) => ({ paths: [field.path], why: whyUnknown(field) })),
     ...undone.filter((one) => 'why' in one),
-  ]
-    .map(({ paths, why }) => ({ paths: paths.filter(isChanged), why }))
-    .filter(({ paths }) => paths.length > 0);
-  const hasUnlistedChange = differences.length > changes.length;
-  return { ...NO_UNDECLARED_DRIFT, omitted: omissionsOf(baseline, now), changes, irreversible, hasUnlistedChange };
+  ];
+  return { ...NO_UNDECLARED_DRIFT, omitted: omissionsOf(baseline, now), changes, irreversible };
 }

@@ -34,8 +34,6 @@ export interface UndeclaredDrift {
   readonly changes: readonly UnmanagedField[];
   /** The `changes` that `--revert` can't put back. */
   readonly irreversible: readonly Irreversible[];
-  /** The baseline differs in more than the `changes`. */
-  readonly hasUnlistedChange?: boolean;
   readonly lacksBaseline: boolean;
   readonly omitted: readonly Omission[];
   readonly warnings: readonly Diagnostic[];

@@ -187,7 +187,7 @@ class Commands {
   undoing(): readonly Undo[] {
     const planned = this.#open.filter((entry) => isUndoable(entry) && this.#isRead(entry.stack));
     // In a plan of several stacks, a target would bring the steps of the stacks that it needs.
-    const isByStack = this.#run.isOfStacks && this.#undoReachesOthers(null, planned.some(hasRevertibleChange));
+    const isByStack = this.#run.isOfStacks && this.#undoReachesOthers(null);
     const scopeOf = ({ stack }: { readonly stack: string }) => this.#scopeOf(stack, isByStack);
     return [...new Set([...planned, ...this.#removals].map(scopeOf))].flatMap((scope) => {
       const isInScope = (item: DriftEntry | Removal) => scopeOf(item) === scope;
@@ -218,7 +218,7 @@ class Commands {
   #undo(scope: Scope, entries: readonly DriftEntry[], removals: readonly Removal[]): readonly Undo[] {
     const reverts = entries.some(hasRevertibleChange);
     const words = [...stackWords(scope, this.#run), ...(reverts ? ['--revert'] : [])];
-    if (!this.#undoReachesOthers(scope, reverts))
+    if (!this.#undoReachesOthers(scope))
       return [{ command: infra('plan', ...words, ...this.#pruneWords(scope, [])), dependencies: [] }];
     const targets = this.#targetsOf(entries, removals).filter((name) => !this.#unplannable.has(name));
     // An output is no step, so no target names it.
@@ -267,9 +267,8 @@ class Commands {
     };
   }
 
-  #undoReachesOthers(scope: Scope, reverts: boolean): boolean {
-    const isChanged = ({ isEdited, entry }: Member) =>
-      isEdited !== false || entry?.drift === 'untracked' || (reverts && entry?.hasUnlistedChange === true);
+  #undoReachesOthers(scope: Scope): boolean {
+    const isChanged = ({ isEdited, entry }: Member) => isEdited !== false || entry?.drift === 'untracked';
     return (
       this.#hiddenRemovals(scope).length > 0 ||
       this.#undeclared(scope).length > 0 ||

@@ -71,7 +71,7 @@ test('an unsure change counts only with --strict, and gets no all-clear', async 
   });
 });
 
-test('a first default is no drift and nothing to revert, but adopt covers it, also after an apply', async () => {
+test('a first default is no drift and nothing to revert or adopt, also after an apply', async () => {
   // A bucket in one region starts without an rpo.
   const input = { name: 'acme-files', project: 'acme-shop', location: 'europe-west1' };
   const cloud = await openShop([google('files', 'storage.buckets.ensure', input)]);
@@ -81,20 +81,19 @@ test('a first default is no drift and nothing to revert, but adopt covers it, al
   expect((await cloud.report('plan playbook.yaml --revert')).steps).toMatchObject([
     { change: 'none', diagnostics: [] },
   ]);
-  expect((await adopt(cloud)).steps).toMatchObject([{ unmanaged_fields: [{ path: 'rpo', verdict: 'harmless' }] }]);
+  expect((await cloud.report('adopt playbook.yaml')).steps).toMatchObject([{ change: 'none' }]);
 });
 
-test("Google's own move is no drift, and adopt covers it until an apply records it", async () => {
+test("Google's own move is no drift, and nothing to revert or adopt", async () => {
   const name = `${SHOP}/locations/us-east1/instances/etl`;
   const etl = (team: string) => google('etl', 'datafusion.instances.ensure', { name, type: 'BASIC', labels: { team } });
   const cloud = await openShop([etl('shop')]);
   await byHand(cloud, 'ann', `PATCH datafusion v1/${name}?updateMask=patchRevision`, { patchRevision: '6.10.1.2' });
   expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [], left_out: [{ count: 1 }] });
-  expect((await cloud.report('adopt playbook.yaml')).steps).toMatchObject([
-    { unmanaged_fields: [{ path: 'patchRevision' }] },
-  ]);
+  for (const line of ['plan playbook.yaml --revert', 'adopt playbook.yaml'])
+    expect((await cloud.report(line)).steps).toMatchObject([{ change: 'none', diagnostics: [] }]);
   await applySteps(cloud, [etl('web')]);
-  expect((await cloud.report('adopt playbook.yaml')).steps).toMatchObject([{ change: 'none' }]);
+  expect(cloud.readText('.infra/eventlog.jsonl')).toContain('"patchRevision"');
 });
 
 test('create_only leaves an undeclared field to another tool', async () => {
