@@ -92,7 +92,7 @@ function outcomeOf(
   remaining: Remaining,
   cascades: CascadingDeletes,
 ): Outcome {
-  const { way, ownership, found } = deletion;
+  const { ownership, found } = deletion;
   const { owned, isLeft } = candidate;
   const key = ownership.keyOf(owned.urn);
   const reason = remaining.retained.get(key);
@@ -102,15 +102,11 @@ function outcomeOf(
     return { kind: 'release', why: FOUND, claims: underEachUrn(ownership, owned) };
   if (reason !== undefined) return { kind: 'keep', reason };
 
-  const within = (container: string | undefined): Outcome | undefined =>
-    container === undefined ? undefined : { kind: 'within', container };
-  const gone = remaining.gone.has(key) ? GONE : undefined;
-  const [rides, isCarried] = [within(cascades.holderOf(candidate)), within(cascades.of(candidate))];
-  // None of these sends a request. The digests of stored plans cover which of them is named, if several are true.
-  return (way === 'destroy' ? (gone ?? rides ?? isCarried) : (isCarried ?? rides ?? gone)) ?? { kind: 'delete' };
+  if (remaining.gone.has(key)) return { kind: 'gone' };
+  const container = cascades.holderOf(candidate) ?? cascades.of(candidate);
+  return container === undefined ? { kind: 'delete' } : { kind: 'within', container };
 }
 
-const GONE: Outcome = { kind: 'gone' };
 const FOUND = phrase('verbatim', 'one that the stack found, and did not make');
 
 /** The verdict of a candidate's step. Null for a resource that the planner reads, and then deletes. */
