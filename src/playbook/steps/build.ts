@@ -236,8 +236,8 @@ export class StepBuilder {
     };
     if (findings.reports > afterInput) this.withBrokenKeys.add(entry.name);
     const ofModifiers = flattened(renderer.takeSources());
-    const sourcesOf = (own: ValueObject, dependsOn: readonly string[]) => {
-      const awaited = dependsOn.length === 0 ? NO_SOURCES : awaitedSources(own, shared);
+    const sourcesOf = (own: ValueObject, mayWait: boolean) => {
+      const awaited = mayWait ? awaitedSources(own, shared) : NO_SOURCES;
       const sources = joinSources([sourcesOfPart(ofInput, input, own), ofModifiers, awaited]);
       return sources === NO_SOURCES ? undefined : sources;
     };
@@ -246,7 +246,10 @@ export class StepBuilder {
     return parts.map((part) => {
       const own = usePlaceKeys(entry, level, chosen, { input: part.input, modifiers, commonKeys });
       const awaited = own === part.input ? [] : referencesIn(own).map((reference) => reference.address);
-      const dependsOn = awaited.length === 0 ? shared.dependsOn : [...new Set([...shared.dependsOn, ...awaited])];
+      const sources = sourcesOf(own, shared.dependsOn.length + awaited.length > 0);
+      // A map of the workload is computed once, so only its sources tell a later reader whose results it has.
+      const further = [...awaited, ...(sources?.steps ?? [])];
+      const dependsOn = further.length === 0 ? shared.dependsOn : [...new Set([...shared.dependsOn, ...further])];
       return {
         address: address + brackets(part.keys),
         segments: entry.addressOf([...iteration.keys, ...part.keys]),
@@ -255,7 +258,7 @@ export class StepBuilder {
         input: own,
         // `addInputFiles` sets it. Adding a key to so large an object takes a kilobyte.
         file: undefined,
-        sources: sourcesOf(own, dependsOn),
+        sources,
         positions: new InstancePositions(rendered, own, writtenAs),
       };
     });

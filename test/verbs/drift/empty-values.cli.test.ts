@@ -151,7 +151,10 @@ test.each([{}, { scheduling: { onHostMaintenance: 'MIGRATE' } }])(
   '--revert puts the default in place of a first false, on a machine with %j',
   async (more) => {
     const cloud = await openShop([machine(more)]);
-    await byHand(cloud, 'ann', `PATCH compute compute/v1/${MACHINE}`, { description: 'Something to adopt', scheduling: { automaticRestart: null } });
+    await byHand(cloud, 'ann', `PATCH compute compute/v1/${MACHINE}`, {
+      description: 'Something to adopt',
+      scheduling: { automaticRestart: null },
+    });
     await adopt(cloud);
     const scheduling = { ...more.scheduling, automaticRestart: false };
     await byHand(cloud, 'ann', `POST compute compute/v1/${MACHINE}/setScheduling`, scheduling);
