@@ -26,7 +26,7 @@ export interface IntentBody {
   readonly restarts?: true | undefined;
   /** The URNs or cloud ids of other resources that the request deletes, such as a machine's disks or old keys. */
   readonly also_deletes?: readonly string[] | undefined;
-  /** The paths of the fields whose drift the request overwrites. Releases up to 0.7.0 did not write this key. */
+  /** The paths of the fields whose drift the request overwrites. A row may lack it. */
   readonly repairs?: readonly string[] | undefined;
   /** Enough to re-read the resource and record it after a crash. */
   readonly provider_fact: ProviderFact;
@@ -116,7 +116,7 @@ export interface OpenIntent {
   readonly sequence: number;
   readonly intent: IntentBody;
   readonly target: string;
-  /** In milliseconds. An older checkpoint or recording lacks it. */
+  /** In milliseconds. A recording may lack it. */
   readonly loggedAt?: number | null;
   /** A crash can separate a `done` outcome from its fact. This says which of the two the log has. */
   readonly recorded: 'outcome' | 'fact' | null;

@@ -125,8 +125,8 @@ function isApplied({ steps }: JoinedRun, own: readonly PreparedStep[], isDone: (
 }
 
 /**
- * The `newest` row, with the former value of each output that an old fact still uses. Facts of releases up to 0.6.0
- * have no `results_of`, so only the former row leads from their values to a resource.
+ * The `newest` row, with the former value of each output that a fact still uses. If that fact lacks `results_of`,
+ * only the former row leads from its values to a resource.
  */
 function withValuesInUse(newest: NeedsRow, former: NeedsRow, claims: readonly Owned[]): NeedsRow {
   const [outputs, resources] = [{ ...newest.outputs }, { ...newest.resources }];

@@ -26,7 +26,7 @@ export interface Setting {
    * none. So a baseline that lacks this path has never recorded the keys; it does not say that there were none.
    */
   readonly isKeyRing?: boolean;
-  /** For SSH keys whose `mark` is their number: a mark for each key. Older baselines have only the number. */
+  /** For SSH keys whose `mark` is their number: a mark for each key. A baseline may have only the number. */
   readonly keyMarks?: Json;
   /** By the mark of each key: the fingerprint that a report may show. */
   readonly shownKeys?: ReadonlyMap<Json, string>;

@@ -135,7 +135,7 @@ export interface Differing {
 
 /** The log's knowledge about the fields of an owned resource. */
 export interface FieldHistory {
-  /** The `memory` of the resource's last fact. Undefined if release 0.2.0 or earlier wrote that fact. */
+  /** The `memory` of the resource's last fact. Undefined if that fact has none. */
   readonly memory: FieldMemory | undefined;
   /** The step's own stack wrote the last fact. If another stack did, no field counts as removed from the playbook. */
   readonly isOurs: boolean;

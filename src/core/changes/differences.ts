@@ -25,7 +25,7 @@ export function isModifier(path: string): boolean {
   return path.startsWith('@');
 }
 
-/** The key of a diff that deploys new content. No `desired` has it, so facts and released digests stay as they are. */
+/** The key of a diff that deploys new content. No `desired` has it, so it never reaches a fact. */
 export const SOURCE_CONTENT = '@source_content';
 
 /** The key of a diff that sends a secret version which has an earlier one's name. No `desired` has it either. */

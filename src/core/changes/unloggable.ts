@@ -80,7 +80,7 @@ function unhidden(live: Json, known: Known): Json | undefined {
   return isUnpaired ? whole : elements.filter((element) => element !== undefined);
 }
 
-/** Adoptions up to release 0.15.0 logged placeholders. */
+/** A stored adoption without `memory.adoption` may have placeholders in place of the values that a read hid. */
 export function mayHavePlaceholders({ isAdoption, memory }: Owned): boolean {
   return isAdoption === true && memory?.adoption === undefined;
 }

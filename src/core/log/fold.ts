@@ -98,7 +98,7 @@ export interface Sharing {
    * One of the `former` stacks created or adopted the resource, and gave it up by a destroy or prune, not by `forget`.
    */
   readonly wasMade: boolean;
-  /** The resource's newest fact has `shared`. False if an earlier release or another tool wrote that fact. */
+  /** The resource's newest fact has `shared`. Other tools, and runs that see no other claim, don't write it. */
   readonly isStated: boolean;
 }
 
@@ -199,8 +199,8 @@ export function withoutMakers(owned: Owned): Owned {
 /**
  * Merges two entries of one resource: it keeps the claims of `later`, whose stack is the owner, and adds the claims of
  * other stacks in `earlier`. `statesOrigin` says that the fact behind `later` tells whether the resource was created,
- * adopted or found. If it does, but lacks the key `shared`, as up to release 0.3.0, that origin holds for the whole
- * resource, and all earlier claims count as found.
+ * adopted or found. If it does, but lacks the key `shared`, that origin holds for the whole resource, and all earlier
+ * claims count as found.
  */
 export function withClaims(earlier: Owned, later: Owned, statesOrigin: boolean): Owned {
   const [before, after] = [earlier.sharing ?? UNSHARED, later.sharing ?? UNSHARED];

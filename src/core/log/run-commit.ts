@@ -1,4 +1,4 @@
-// The log's note of the commit that a run's playbook was at. Releases up to 0.16.0 skip it, like any note.
+// The log's note of the commit that a run's playbook was at.
 import { type Json, objectOf, textAt } from '../values/value.ts';
 
 export type RunCommit = {

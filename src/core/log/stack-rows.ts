@@ -14,9 +14,9 @@ export type OutputPart = { readonly path: readonly string[]; readonly resources:
 export interface OutputsRow extends PublishedValues {
   readonly type: 'stack.outputs';
   readonly stack: string;
-  /** Divides the `resources` of maps and lists among their members. Releases up to 0.6.0 did not write this key. */
+  /** Divides the `resources` of maps and lists among their members. A row may lack it. */
   readonly parts?: readonly OutputPart[];
-  /** The outputs that take a step's result, but have no `resources`. Releases up to 0.6.0 did not write this key. */
+  /** The outputs that take a step's result, but have no `resources`. A row may lack it. */
   readonly from_reads?: readonly string[];
   /** The names of the outputs that have no value here, because they are secret. */
   readonly secrets: readonly string[];

@@ -65,7 +65,7 @@ class MoveFinder {
     const inputs = this.#stepsOf(owned).map((step) => this.#knownInput(step));
     const declared = inputs.flatMap(({ input }) => namedValuesIn(input));
     const unknownPaths = inputs.flatMap((one) => one.unknownPaths);
-    // An adoption by release 0.3.0 recorded live values that no playbook declared, and such values may be secrets.
+    // A stored adoption may have live values that no playbook declared, and such values may be secrets.
     const hidesRemoved = inputs.some(
       ({ input }) => mentionsSecret(JSON.stringify(input)) || holdsHidden(input) || owned.origin === 'adopted',
     );

@@ -1,4 +1,4 @@
-// Recognises a secret in free text, such as a command. No digest depends on these rules, so they may grow.
+// Recognises a secret in free text, such as a command.
 
 /** The forms that Yandex Cloud, GitHub, GitLab, Slack and Stripe give their tokens and keys, and a signed JWT. */
 const ISSUED_FORMS = [

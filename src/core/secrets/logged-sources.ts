@@ -1,5 +1,5 @@
-// Releases up to 0.16.0 recorded the value of a secret result under `@sources`, like that of a public one. No command
-// prints such a value. A plan keeps it in memory, to compare it once.
+// Rows of releases up to 0.16.0 have the value of a secret result under `@sources`, like that of a public one. No
+// command prints such a value. A plan keeps it in memory, to compare it once.
 
 import { groupBy } from '../graph.ts';
 import type { Owned } from '../log/fold.ts';

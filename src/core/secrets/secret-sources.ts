@@ -159,7 +159,7 @@ export function hideSources(value: Json, isPublic: (source: Json, at: SourcePlac
 
 /**
  * The claim with the sources of `desired` wherever it says the same in an older form, so that nothing is sent again.
- * Releases up to 0.16.0 recorded a secret result's value, and no sources for a value that is secret by its form. Those
+ * A stored fact may have a secret result's value, and no sources for a value that is secret by its form. Those
  * count as unchanged only if `isAsPlanned`: a result that the plan did not know may be new. Null if nothing is restated.
  */
 export function withRestatedSources(owned: Owned, desired: ValueObject, secrets: Secrets, isAsPlanned: boolean) {

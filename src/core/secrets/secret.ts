@@ -46,7 +46,7 @@ export class Secret {
   readonly form: string | null;
   /** Set for a version's payload whose variable this run lacks: the error of any attempt to send it. */
   readonly whyMissing: Diagnostic | null;
-  /** Only its form makes this value with results a secret. Releases up to 0.16.0 recorded no sources for it. */
+  /** Only its form makes this value with results a secret. A stored fact may lack its sources. */
   readonly isByForm: boolean;
   readonly [MARKS]: SecretMarks | undefined;
   #results: ReadonlyMap<Reference, Json> = NO_RESULTS;

@@ -171,7 +171,7 @@ export function invalidField(fields: LosslessObject): string | null {
 export function acceptFact(value: LosslessJson | undefined): ProviderFact | null {
   if (!isLosslessObject(value) || invalidField(value) !== null) return null;
   const { urn, provider, service, resource_type, verb, stack, outcome, execution_id: id, desired: raw = null } = value;
-  // Other tools and older releases have recorded secrets. A generic kind has public fields such as `secretKeyRef`.
+  // A stored row may have secrets in clear, whoever wrote it. A generic kind has public fields such as `secretKeyRef`.
   const isGeneric = provider === 'google' && String(resource_type).includes('.');
   const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : toJson(withoutRowSecrets(raw));
   const execution_id = typeof id === 'bigint' ? String(id) : id;

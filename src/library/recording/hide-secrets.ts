@@ -84,7 +84,7 @@ export class Concealer {
     this.#texts = secrets.flatMap(([, value]) => leavesOf(value).map(String));
     this.#names = new Map(secrets.map(([name, value]) => [value, name]));
     const inputs = new Map(steps.map(({ address, input }) => [address, display(input)]));
-    // Release 0.2.0 recorded some secrets in clear.
+    // A stored fact may have secrets in clear.
     const owned = hideMovedValues(log.owned, steps).map(({ loggedSources: _unhidden, ...one }) => {
       const lastDesired = hideLike(one.lastDesired, [inputs.get(one.step ?? '')]);
       // A value of an earlier revision may have become a secret since.

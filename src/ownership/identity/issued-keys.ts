@@ -27,8 +27,8 @@ interface LoggedKey {
 interface Seeker<T extends KeyStep = KeyStep> {
   readonly item: T;
   /**
-   * The step's URN without a logical id: it ends in a hash of the declared fields. Releases up to 0.4.0 recorded keys
-   * under such URNs.
+   * The step's URN without a logical id: it ends in a hash of the declared fields. Logs of releases up to 0.4.0 have
+   * keys under such URNs.
    */
   readonly urnByFields: string | null;
   /** The ids of the keys whose secrets the step's secret version steps last stored, according to the log. */

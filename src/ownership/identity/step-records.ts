@@ -42,7 +42,7 @@ function endedOf(item: Recorder, ownership: Ownership): readonly ProviderFact[] 
 
 /**
  * The resource that the step meant at its last apply. Undefined if it has none, or if the log can't tell that one from
- * a leftover. The newest fact alone does not: releases up to 0.17.0 logged nothing when a step went back to a leftover.
+ * a leftover. The newest fact alone does not: a log without turns has no fact for a step's return to a leftover.
  */
 export function currentRecordOf(item: Recorder, ownership: Ownership): Owned | undefined {
   const [owned, ended] = [ownedOf(item, ownership), endedOf(item, ownership)];

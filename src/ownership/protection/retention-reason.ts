@@ -35,7 +35,7 @@ export interface Reason {
     | 'part'
     | 'needed'
     | 'holder';
-  /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
+  /** The reason as data. The plan shows it as the step's `held`. */
   readonly why: Phrase;
   /** Set if applying `protect: false` to the resource would not get it deleted. plan/advice has the way past it. */
   readonly obstacle?: Obstacle;

@@ -95,8 +95,7 @@ class Retention<Key> {
 const FOUND = phrase('found');
 
 /**
- * The rules that keep a candidate, each with the waiver that turns it off. The first rule to apply gives the reason, and
- * the digests of stored plans cover the reasons. So a new rule goes last.
+ * The rules that keep a candidate, each with the waiver that turns it off. The first rule to apply gives the reason.
  */
 const RULES: readonly (readonly [Exclude<keyof DeletionRules, 'retention'>, Rule?])[] = [
   ['keepProtectedAndFound'],
@@ -134,7 +133,7 @@ export function retainedFrom(
   do {
     before = reasons.size;
     for (const [rule] of inForce) rules[rule]();
-    // The rules keep much that the sweep does not, such as containers. Where both apply, digests have the rule's words.
+    // The rules keep much that the sweep does not, such as containers. Where both apply, the rule gives the reason.
     if (reasons.size === before) sweep?.mark();
     if (reasons.size === before && !waives(deletion.way, 'openEdits'))
       for (const { user, needed } of neededByOpenEdits(deletion, reasons))

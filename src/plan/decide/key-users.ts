@@ -184,7 +184,7 @@ function otherUsers(context: PlanContext, keys: readonly PreparedStep[], isNew: 
 
 /**
  * By URN, the steps that a condition skips, and whose resources took a result of a key source. No read shows which key
- * they have, and a fact of release 0.6.0 does not show the graph whose results it has.
+ * they have, and a fact without `results_of` does not show the graph whose results it has.
  */
 function skippedUsers(context: PlanContext, keySources: ReadonlySet<string>): ReadonlyMap<string | null, string> {
   const { prepared, ownership } = context;

@@ -72,7 +72,7 @@ export async function withContainersMark(
   const { ownership, item } = run;
   const needsMark = run.kind === 'delete' ? run.owned?.creationMark !== undefined : item.reconcile === 'adopt';
   if (!needsMark || seen.kind !== 'present') return seen;
-  // Release 0.5.0 recorded the container's mark also for contents that have one of their own.
+  // A stored fact may have the container's mark also for contents that have one of their own.
   const comparesContainers = run.kind === 'delete' && isMarkInside(run.owned?.creationMark);
   if (seen.creationMark !== undefined && !comparesContainers) return seen;
   const lenders = markingContainers(run).flatMap((id, depth) =>

@@ -37,7 +37,7 @@ export async function planRevert(context: PlanContext, plain: StepRun, drift: Un
   return run;
 }
 
-/** Warns of dangerous undeclared values that can't be reverted, because an early release logged no baseline. */
+/** Warns of dangerous undeclared values that can't be reverted, because the resource's fact lacks a baseline. */
 export function withoutBaseline(run: StepRun): readonly Diagnostic[] {
   const entry = run.kind === 'ensure' ? ownEntry(run) : null;
   if (entry === null || entry.memory?.baseline !== undefined || run.live?.undeclared === undefined) return [];

@@ -139,7 +139,7 @@ function inLeftStacks(
     playbook.steps.flatMap(({ name, stack }) => (stack === null || stack === usual ? [] : name)),
   );
   const runs = new Set(own.flatMap(({ stack, lastExecutionId }) => (stacks.has(stack) ? [lastExecutionId] : [])));
-  // The facts of releases up to 0.5.0 don't say so, and leave only these signs.
+  // A stored fact may lack `playbook_stack`, and then leaves only the other signs.
   const choseItsStack = ({ step, stack, lastExecutionId, playbookStack }: Owned) =>
     playbookStack === usual ||
     withOwnStack.has(withoutKeys(step ?? '')) ||

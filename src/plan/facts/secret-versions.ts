@@ -76,7 +76,7 @@ function isRemadeByPlan({ step }: UsedVersion, user: Owned | null): boolean {
 /** Whether the version is another than the one that the fact of its `user` has under that name. */
 function isRemadeSince({ urn, name, createdAt, isRemade }: UsedVersion, user: Owned | null): boolean {
   const loggedTimes = user?.memory?.used_versions;
-  // A recording hides the time, and so did releases up to 0.16.0 for a `describe` step. That shows no other version.
+  // A recording hides the time, and a stored fact may have it hidden too. That shows no other version.
   const isTime = (time = '') => time !== '' && !isHidden(time);
   if (loggedTimes !== undefined) return [createdAt, loggedTimes[name]].every(isTime) && loggedTimes[name] !== createdAt;
   // A fact without times is older than any version that is marked as remade.

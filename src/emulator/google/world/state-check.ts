@@ -31,7 +31,7 @@ const tableOf = (members: Readonly<Record<string, Check>>) => mapOf(shape(member
 const times = { createTime: isText, updateTime: isText, etag: isText };
 const resource = { ...times, name: isText, displayName: isText, state: isText, searchLag: optional(isNumber) };
 
-/** The shape that the handlers rely on. A file from an older version may lack top-level members. */
+/** The shape that the handlers rely on. A saved state may lack top-level members. */
 const MEMBERS: Readonly<Record<Exclude<keyof WorldState, 'format'>, Check>> = {
   counter: isNumber,
   lastMicros: isNumber,

@@ -23,7 +23,7 @@ export function defaultsOf({ service, collection }: StoreRequest): Defaults | un
 /**
  * Gives each empty field its default.
  *
- * A stored resource may lack a default, if a seed or an earlier release made it. It goes on without that one, since
+ * A stored resource may lack a default, if it comes from a seed or a saved state. It goes on without that one, since
  * an unrelated update would otherwise look like somebody's edit of the field.
  */
 export function withDefaults(fields: JsonObject, request: StoreRequest): JsonObject {

@@ -1,5 +1,5 @@
 // The store holds a key's first version only once a request has changed the key's versions. Until then it follows
-// from the key, so the keys in the state of an earlier release have it too.
+// from the key, so the keys of any saved state have it too.
 import { isObject, type Json, type JsonObject, nonEmpty, objectAt, objectsAt } from '../../../json.ts';
 import { ApiError, invalidArgument, precondition } from '../../wire/errors.ts';
 import { page } from '../../wire/paging.ts';

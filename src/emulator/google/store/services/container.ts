@@ -309,7 +309,7 @@ const CLUSTERS: Habits = {
   },
 };
 
-/** GKE serves a zone under `zones` and `locations`. The state of an earlier release may have a cluster under `zones`. */
+/** GKE serves a zone under `zones` and `locations`. A saved state may have a cluster under `zones`. */
 function mainPath(name: string, request: StoreRequest): string {
   const under = (word: string) => name.replace(/^(projects\/[^/]+)\/(?:zones|locations)\//, `$1/${word}/`);
   const olderCluster = stored(request, under('zones').split('/', 6).join('/'));

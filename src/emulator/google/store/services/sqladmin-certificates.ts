@@ -28,7 +28,7 @@ function certificate(commonName: string, seed: string, instance: string, createT
   };
 }
 
-/** It follows from the instance, so the instances in the state of an earlier release have one too. */
+/** It follows from the instance, so the instances of any saved state have one too. */
 function serverCaCert(instance: JsonObject): JsonObject {
   const { project, name } = instance;
   const createTime = stringAt(instance, 'createTime') ?? '2026-01-01T00:00:00Z';

@@ -42,7 +42,7 @@ function partsOf({ type, bytes }: Media): Media[] {
   });
 }
 
-/** A request without an upload makes an empty object. Google refuses it, but states of earlier releases have such objects. */
+/** A request without an upload makes an empty object. Google refuses it, but a saved state may have such objects. */
 function uploaded({ upload, query, body }: StoreRequest): { fields: JsonObject; content: Media } {
   if (upload === undefined) return { fields: body, content: { type: '', bytes: Buffer.alloc(0) } };
   if (query['uploadType'] === 'media') return { fields: {}, content: upload };
