@@ -1,5 +1,5 @@
 // A replacement builds its resource from the step alone. So it changes more than an update would: each value that
-// somebody else has set goes too. Nothing here is part of the digest.
+// somebody else has set goes too.
 import { changesSince, mayBeChosen, type Setting, type UndeclaredFields } from '../core/changes/baseline.ts';
 import type { Reset, UnmanagedField } from '../core/changes/change.ts';
 import { type Danger, type DangerKind, dangersBetween } from '../core/changes/dangers.ts';

@@ -11,7 +11,7 @@ export const PLANS = {
   ),
   GRANTS_LOST: warn(
     'Grants are lost with the old resource',
-    'Replacing a resource deletes its IAM policy too. The new resource gets only the grants that the playbook declares.',
+    'Replacing a resource deletes its IAM policy too, and a replaced account loses its roles. The new resource gets only the grants that the playbook declares.',
   ),
   COVERS_NOTHING: warn(
     'An authoritative step covers nothing',

@@ -25,8 +25,8 @@ export interface Assessment {
   /** For a delete: the contents and users because of which the cloud would refuse it. Unset if none were looked for. */
   readonly occupants?: readonly Occupant[];
   /**
-   * The names of the parts that the write ends, even if its step does not declare them, such as a deleted gateway's
-   * domains. The digest covers them.
+   * The names of the parts, contents and grants that the write ends, even if its step does not declare them, such as a
+   * deleted gateway's domains. The digest covers them, so name only those that a pipeline's planner may read.
    */
   readonly lostParts?: readonly string[];
   readonly exclusiveUses?: ExclusiveUses | undefined;
@@ -43,6 +43,17 @@ export const NO_OBJECTION: Assessment = { obstacles: [], warnings: [] };
 
 export function obstructed(...obstacles: readonly Diagnostic[]): Assessment {
   return { obstacles, warnings: [] };
+}
+
+/** Joins the findings of several checks of one write. Only the `first` can have more than findings and lost parts. */
+export function joinAssessments(first: Assessment, ...others: readonly Assessment[]): Assessment {
+  const all = [first, ...others];
+  return {
+    ...first,
+    obstacles: all.flatMap(({ obstacles }) => obstacles),
+    warnings: all.flatMap(({ warnings }) => warnings),
+    lostParts: all.flatMap(({ lostParts = [] }) => lostParts),
+  };
 }
 
 /** The errors as obstacles, and the rest as warnings. */

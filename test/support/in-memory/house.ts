@@ -129,7 +129,7 @@ export class House {
   }
 }
 
-function requestOf(playbook: Playbook, run: RunOptions) {
+export function requestOf(playbook: Playbook, run: RunOptions) {
   return {
     verb: run.verb ?? 'plan',
     playbook,

@@ -2,7 +2,7 @@ import { ANOTHER_NAME, editInWords, unlessPruning } from '../../../core/advised-
 import { advice, type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/action-spec.ts';
-import { phrase } from '../../../core/steps/reason-phrases.ts';
+import { type Assessment, joinAssessments, NO_OBJECTION, obstructed } from '../../../core/steps/write-assessment.ts';
 import { topField, valueAt } from '../../../core/value-paths.ts';
 import {
   displayObject,
@@ -16,8 +16,8 @@ import {
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { grantsLost } from '../../kit/lost-grants.ts';
-import { discovery } from '../../kit/reader-support.ts';
+import { grantsLost, lossesUnread } from '../../kit/losses.ts';
+import { discovery, together } from '../../kit/reader-support.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
 import { NO_SUCH_LIST } from '../generic/deletion/blocking-contents.ts';
@@ -31,7 +31,8 @@ import { isMemberNamed, memberFields, withMembers } from '../generic/read/listed
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { whyDefault } from '../iam/google-managed-grants.ts';
-import { grantKey } from '../iam/policy.ts';
+import { sameMember } from '../iam/members.ts';
+import { grantKey, type PlacedGrant } from '../iam/policy.ts';
 import { grantsInField, hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { builtInOrigin } from '../inventory/creators.ts';
 import { plainAsset } from '../inventory/neighbouring-resources.ts';
@@ -52,29 +53,26 @@ interface Replacing {
 }
 
 /** Errors that forbid the delete of a replacement, and warnings about the old resource's grants and groups. */
-export async function replacementBlockers(
+export async function assessReplacement(
   declaration: Declaration,
   { desired, leaves, grants, groups }: Replacement,
   seen: PresentObservation,
   reads: Reads,
-): Promise<readonly Diagnostic[]> {
+): Promise<Assessment> {
   const kind = kindOf(declaration);
   const next = successorOf(declaration, desired);
-  if (!(next instanceof Resource)) return [next];
+  if (!(next instanceof Resource)) return obstructed(next);
   const rules = next.rules.replacement;
   const replacing = { next, rules, name: seen.id ?? next.name, live: objectOf(seen.resource), reads };
   const isEmptiedFirst = declaration.isDisposable === true && next.rules.deletion.refused?.isMereContainer === true;
-  const read = await Promise.all([
-    ...(isEmptiedFirst ? [] : contentCollections(replacing)).map((collection) => contentsIn(collection, replacing)),
+  const collections = isEmptiedFirst ? [] : contentCollections(replacing);
+  const [contents, ofGrants, ofGroups] = await Promise.all([
+    Promise.all(collections.map((collection) => contentsIn(collection, replacing))),
     lostGrants(replacing, grants),
-    ...(kind.traits?.memberOf ?? []).map((type) => leftGroups(type, replacing, groups, declaration.address)),
+    Promise.all((kind.traits?.memberOf ?? []).map((type) => leftGroups(type, replacing, groups, declaration.address))),
   ]);
-  return [
-    ...whyNotCreatable(replacing),
-    ...kindsOwnRefusal(replacing, leaves),
-    ...liveUsers(replacing),
-    ...read.flat(),
-  ];
+  const refusals = [...whyNotCreatable(replacing), ...kindsOwnRefusal(replacing, leaves), ...liveUsers(replacing)];
+  return joinAssessments(obstructed(...refusals, ...contents.flat()), ofGrants, obstructed(...ofGroups.flat()));
 }
 
 export function insteadOfReplacement(
@@ -234,22 +232,35 @@ async function leftGroups(
   ];
 }
 
-async function lostGrants({ next, name, reads }: Replacing, declared: Replacement['grants']): Promise<Diagnostic[]> {
-  const resource = policyResource(`//${next.collection.service}.googleapis.com/${name}`);
-  const field = grantsInField(resource)?.field;
-  const losesAccess = field !== undefined && !(field in next.fields);
-  if (!hasPolicy(resource) && !losesAccess) return [];
-  const policy = await readPolicy(resource, reads);
-  const read = await discovery(async () => grantsIn(resource, policy));
-  if (read.kind !== 'complete') return [grantsLost(phrase('grants_unread', read.why.code))];
+async function lostGrants(replacing: Replacing, declared: Replacement['grants']): Promise<Assessment> {
+  const { next, reads } = replacing;
+  const read = await discovery(() => together([grantsOn(replacing), rolesHeldBy(replacing)]));
+  if (read.kind !== 'complete') return lossesUnread('grants', read.why);
+  const ending = read.found.flat();
   const madeAgain = new Set(declared.map((desired) => grantKey(grantOf(desired))));
   const project = lastId(textAt(mapAt(next.desired, '@options'), 'project'));
-  const classes = await Promise.all(read.found.map((grant) => whyDefault(grant, { reads, project })));
-  const lost = read.found
+  const classes = await Promise.all(ending.map((grant) => whyDefault(grant, { reads, project })));
+  const lost = ending
     // Google gives its default grants to the new resource too.
     .filter((grant, index) => classes[index] === null && !madeAgain.has(grantKey(grant)))
     .map(({ role, member, condition }) => ({ role, member, hasCondition: condition !== null }));
-  if (lost.length === 0) return [];
-  const hint = 'To keep a grant, declare it in a step of this plan.';
-  return [grantsLost(phrase('grants_lost', lost), hint)];
+  return { ...NO_OBJECTION, obstacles: grantsLost(lost), lostParts: ending.map(grantName) };
+}
+
+function grantName({ role, member, condition }: PlacedGrant): string {
+  return `${role} for ${member}${condition === null ? '' : ` if ${textAt(condition, 'expression')}`}`;
+}
+
+async function grantsOn({ next, name, reads }: Replacing): Promise<readonly PlacedGrant[]> {
+  const resource = policyResource(`//${next.collection.service}.googleapis.com/${name}`);
+  const field = grantsInField(resource)?.field;
+  const losesAccess = field !== undefined && !(field in next.fields);
+  return hasPolicy(resource) || losesAccess ? grantsIn(resource, await readPolicy(resource, reads)) : [];
+}
+
+/** An account's roles in its own project. No request lists its roles elsewhere. */
+async function rolesHeldBy({ rules, live, reads }: Replacing): Promise<readonly PlacedGrant[]> {
+  if (rules.identity === undefined) return [];
+  const { member, home } = rules.identity(live);
+  return grantsIn(home, await readPolicy(home, reads)).filter((grant) => sameMember(grant.member, member));
 }

@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { hideLike } from '../../../core/secrets/secret-keys.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
-import { type Assessment, NO_OBJECTION, type Write } from '../../../core/steps/write-assessment.ts';
+import { type Assessment, joinAssessments, NO_OBJECTION, type Write } from '../../../core/steps/write-assessment.ts';
 import { display, listAt, textAt } from '../../../core/values/value.ts';
 import { withDangers } from '../../kit/build-change.ts';
 import { about } from '../../kit/linking.ts';
@@ -47,9 +47,8 @@ async function assess(write: Write, target: Target, reads: Reads): Promise<Asses
   const { declaration } = target;
   const own = (await kindOf(declaration).assess?.(write, target, reads)) ?? NO_OBJECTION;
   if (write.kind !== 'delete' || declaration.replacedBy === undefined) return own;
-  const { replacementBlockers } = await import('./replacement-checks.ts');
-  const ofReplacement = await replacementBlockers(declaration, declaration.replacedBy, write.live, reads);
-  return { ...own, obstacles: [...own.obstacles, ...ofReplacement] };
+  const { assessReplacement } = await import('./replacement-checks.ts');
+  return joinAssessments(own, await assessReplacement(declaration, declaration.replacedBy, write.live, reads));
 }
 
 /** Looks up the remaining folder paths, and normalises values that came from other steps' results. */

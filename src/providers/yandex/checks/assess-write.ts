@@ -4,7 +4,13 @@ import type { Change } from '../../../core/changes/change.ts';
 import { type Diagnostic, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { failureOf, readinessErrors } from '../../../core/steps/readiness.ts';
-import { type Assessment, bySeverity, obstructed, type Write } from '../../../core/steps/write-assessment.ts';
+import {
+  type Assessment,
+  bySeverity,
+  joinAssessments,
+  obstructed,
+  type Write,
+} from '../../../core/steps/write-assessment.ts';
 import { mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
@@ -111,12 +117,13 @@ async function assessDelete(live: Live, target: Target, reads: Reads): Promise<A
   const further = await furtherUsers(live, [live.id], target, reads);
   const grants = await lostGrants(live, target, reads);
   const notes = definition.deletion.notes?.(live, target.declaration.replacedBy?.desired) ?? [];
-  const lostParts = definition.deletion.lostParts?.(live) ?? [];
-  return {
+  const children = blockers.flatMap(({ code, blocker }) => (code === 'CONTENTS_GO' && blocker?.resourceId) || []);
+  const own = {
     obstacles: [...blockers, ...further.obstacles, ...writers],
-    warnings: [...further.warnings, ...held, ...notes, ...grants],
-    ...(lostParts.length > 0 && { lostParts }),
+    warnings: [...further.warnings, ...held, ...notes],
+    lostParts: [...(definition.deletion.lostParts?.(live) ?? []), ...children],
   };
+  return joinAssessments(own, grants);
 }
 
 /** Why the step's values don't fit other live resources. If those can't be read, the cloud itself still refuses. */

@@ -2,13 +2,17 @@
 
 import { NEW_LOGICAL_ID, NEW_NAME, stepEdit } from '../../../core/advised-edits.ts';
 import { advice, type Hint } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure, shortList } from '../../../core/diagnostics.ts';
 import { unownedKeysWarning } from '../../../core/secrets/unowned-keys.ts';
 import { outermostUse, withoutKeys } from '../../../core/steps/address.ts';
-import { phrase } from '../../../core/steps/reason-phrases.ts';
-import { type Assessment, bySeverity, obstructed, type Write } from '../../../core/steps/write-assessment.ts';
+import {
+  type Assessment,
+  bySeverity,
+  NO_OBJECTION,
+  obstructed,
+  type Write,
+} from '../../../core/steps/write-assessment.ts';
 import { displayObject, listAt, textAt } from '../../../core/values/value.ts';
-import { grantsLost } from '../../kit/lost-grants.ts';
 import type { Target } from '../../read-records.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { furtherUsers } from '../deletion/users-outside-run.ts';
@@ -82,9 +86,10 @@ async function unownedKeys(definition: ChildKind, { plan, desired, declaration, 
 
 async function assessDelete(definition: ChildKind, found: Child, target: Target, reads: Reads): Promise<Assessment> {
   const protection = await protectionOf(definition, found, reads, target.peers);
-  const lost = await (target.declaration.replacedBy === undefined
-    ? listersOf(definition, found, reads, target.peers)
-    : lostPermissions(definition, found, reads));
+  const lost =
+    target.declaration.replacedBy === undefined
+      ? obstructed(...(await listersOf(definition, found, reads, target.peers)))
+      : await lostPermissions(definition, found, reads);
   const { blockers = [], warnings = [], leftovers = [] } = (await removalOf(definition, found, reads)) ?? {};
   const used = { kind: definition.kind, id: found.item.key, folderId: reads.yc.settings.folderId };
   const ending = [...[found.item, ...found.older].map(({ key }) => key), ...leftovers];
@@ -93,23 +98,27 @@ async function assessDelete(definition: ChildKind, found: Child, target: Target,
     obstacles: [
       ...(await possessionsOf(definition, found, target, reads)),
       ...protection,
-      ...lost,
+      ...lost.obstacles,
       ...blockers,
       ...users.obstacles,
     ],
     warnings: [...warnings, ...users.warnings],
+    lostParts: lost.lostParts ?? [],
   };
 }
 
 /** A warning that names the users, other than its owner, whose permission goes with a replaced database. */
-async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Child, reads: Reads) {
+async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Child, reads: Reads): Promise<Assessment> {
   const [users, { listedIn }] = [CHILD_KINDS.find(({ kind }) => kind === child.ownerKind), child];
-  if (users === undefined || listedIn === undefined) return [];
+  if (users === undefined || listedIn === undefined) return NO_OBJECTION;
   const names = (await reads.items(users, parent))
     .filter(({ key, fields }) => key !== item.fields['owner'] && listAt(fields, listedIn).includes(item.key))
     .map(({ key }) => key);
+  if (names.length === 0) return NO_OBJECTION;
+  const detail = `These users lose their permission on the ${noun} ${item.key}: ${shortList(names)}.`;
   const hint = `A step of this plan that has ${item.key} in its ${listedIn} gives it again. Apply the others afterwards.`;
-  return names.length === 0 ? [] : [grantsLost(phrase('permissions_lost', noun, item.key, names), hint)];
+  const lostParts = names.map((name) => `${item.key} for ${name}`);
+  return { ...obstructed(diagnostic('GRANTS_LOST', detail, { hint })), lostParts };
 }
 
 /**

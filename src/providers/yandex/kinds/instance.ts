@@ -285,6 +285,7 @@ export const instance = defineKind({
   traits: {
     takesOthersAlong: true,
     emptiedOnTheWay: ADDRESS_FIELDS,
+    restrictedFields: ['metadata'],
     passesDataOn: ({ actual, resource }, desired) =>
       actual['boot_disk_id'] === desired['boot_disk_id'] &&
       ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),

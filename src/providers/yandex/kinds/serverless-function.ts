@@ -100,6 +100,7 @@ export const serverlessFunction = defineKind({
   },
   traits: {
     deploys: { variables: ['environment'] },
+    restrictedFields: ['environment'],
     lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add the tag to "tags", or remove it from that version.`,
   },
   row: z.object({ ...base, status: z.optional(word), http_invoke_url: freeText }),

@@ -1,12 +1,16 @@
-import { contentsWarning, type Diagnostic } from '../../../../core/diagnostics.ts';
+import { contentsWarning } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { type Assessment, NO_OBJECTION } from '../../../../core/steps/write-assessment.ts';
 import { objectOf } from '../../../../core/values/value.ts';
-import type { Reads } from '../../read-kit/cached-reads.ts';
+import { lossesUnread } from '../../../kit/losses.ts';
+import { discovery, ReadFailed, together } from '../../../kit/reader-support.ts';
+import { isApiOff, type Reads } from '../../read-kit/cached-reads.ts';
 import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/kind-rules.ts';
 import { isForced } from '../model/refused-delete.ts';
 import { Resource } from '../model/resource.ts';
 import { listResources } from '../read/observe.ts';
+import { NO_SUCH_LIST } from './blocking-contents.ts';
 import { dataStateOf } from './data-state.ts';
 
 /**
@@ -18,26 +22,41 @@ export async function dataLoss(
   seen: PresentObservation,
   innerKinds: readonly string[],
   reads: Reads,
-): Promise<Diagnostic[]> {
+): Promise<Assessment> {
   const { holdsData, refused, takesAlong } = rules.deletion;
   const state = dataStateOf(rules, objectOf(seen.resource));
-  if (takesAlong !== undefined && state.holdsData) return [alsoDeletes(takesAlong.words, state.takesAlong)];
-  if (state.loses !== undefined) return [alsoDeletes(state.loses, [])];
+  if (takesAlong !== undefined && state.holdsData) return alsoDeletes(takesAlong.words, state.takesAlong);
+  if (state.loses !== undefined) return alsoDeletes(state.loses, []);
   const mustBeEmpty = refused?.isMereContainer === true && !isForced(refused, options);
-  if (holdsData !== true || mustBeEmpty || state.storesNothing) return [];
-  const contents = (await Promise.all(innerKinds.map((inner) => namesIn(seen.id ?? name, inner, reads)))).flat();
-  const refinementWarns = contents.length === 0 && rules.deletion.alsoDeletes !== undefined;
-  return refinementWarns ? [] : [alsoDeletes('its data', contents)];
+  if (holdsData !== true || mustBeEmpty || state.storesNothing) return NO_OBJECTION;
+  const read = await discovery(() => together(innerKinds.map((inner) => contentsIn(seen.id ?? name, inner, reads))));
+  if (read.kind === 'failed') return lossesUnread('data', read.why);
+  const contents = read.found.flat();
+  if (contents.length === 0 && rules.deletion.alsoDeletes !== undefined) return NO_OBJECTION;
+  const names = contents.map((one) => one.name);
+  return { ...alsoDeletes('its data', names), lostParts: contents.flatMap((one) => (one.isReviewed ? one.name : [])) };
 }
 
-/** Empty if they can't be listed: the warning then names nothing. */
-async function namesIn(parent: string, kind: string, reads: Reads): Promise<readonly string[]> {
+/** No permission is known for these lists, so a pipeline's planner gets none. */
+const UNLISTED_BY_PLANNER = ['file.instances.shares', 'file.volumePools.volumes'];
+
+/** Throws ReadFailed. An automated backup comes and goes by itself, so it would make each overnight review stale. */
+async function contentsIn(parent: string, kind: string, reads: Reads) {
   const inner = Resource.find(new ApiKind(kind, () => NO_RULES), { parent });
   if (inner === null) return [];
   const listed = await listResources(inner, reads);
-  return listed.kind === 'ok' ? listed.value.map((item) => inner.nameOf(item).split('/').slice(-2).join('/')) : [];
+  const isListedByPlanner = !UNLISTED_BY_PLANNER.includes(kind);
+  if (listed.kind === 'failed') {
+    if (isListedByPlanner && !NO_SUCH_LIST.has(listed.status) && !isApiOff(listed)) throw new ReadFailed(listed.why);
+    return [];
+  }
+  return listed.value.map((item) => ({
+    name: inner.nameOf(item).split('/').slice(-2).join('/'),
+    isReviewed: isListedByPlanner && item['type'] !== 'AUTOMATED',
+  }));
 }
 
-function alsoDeletes(what: string, names: readonly string[]): Diagnostic {
-  return contentsWarning(`Deleting it also deletes ${what}${names.length === 0 ? '' : ': '}`, names);
+function alsoDeletes(what: string, names: readonly string[]): Assessment {
+  const warning = contentsWarning(`Deleting it also deletes ${what}${names.length === 0 ? '' : ': '}`, names);
+  return { obstacles: [], warnings: [warning] };
 }

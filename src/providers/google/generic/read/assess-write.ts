@@ -3,7 +3,7 @@
 import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
-import { type Assessment, obstructed } from '../../../../core/steps/write-assessment.ts';
+import { type Assessment, joinAssessments, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { effectWarnings } from '../../../kit/edit-effects.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
@@ -124,7 +124,7 @@ export async function assessDelete(
   ];
   const losses = await dataLoss(resource, live, innerKinds, reads);
   const { occupants, warnings } = await findOccupants(deleted, live, reads);
-  return { obstacles, warnings: [...losses, ...warnings], occupants };
+  return joinAssessments({ obstacles, warnings: [], occupants }, losses, { obstacles: [], warnings });
 }
 
 function deleteObstacles(resource: Resource, live: JsonObject): Diagnostic[] {

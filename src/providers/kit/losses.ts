@@ -1,0 +1,25 @@
+// The losses of a delete that only a read shows. A pipeline's planner may make these reads, so the digest covers them.
+import { type Diagnostic, diagnostic, withLead } from '../../core/diagnostics.ts';
+import { type Assessment, obstructed } from '../../core/steps/write-assessment.ts';
+
+interface Grant {
+  readonly role: string;
+  readonly member: string;
+  readonly hasCondition?: boolean;
+}
+
+/** Warns of the grants that end with a replaced resource, and that no step makes again. */
+export function grantsLost(grants: readonly Grant[]): readonly Diagnostic[] {
+  if (grants.length === 0) return [];
+  const names = grants.map(
+    ({ role, member, hasCondition }) => `${role} for ${member}${hasCondition ? ' (with a condition)' : ''}`,
+  );
+  const detail = `This plan does not make these grants again: ${names.sort().join(', ')}.`;
+  return [diagnostic('GRANTS_LOST', detail, { hint: 'To keep a grant, declare it in a step of this plan.' })];
+}
+
+/** Blocks the delete, because no review could show `what` goes with its resource. */
+export function lossesUnread(what: string, why: Diagnostic): Assessment {
+  const explained = withLead(`infra can't tell which ${what} would go with it.`, why);
+  return obstructed({ ...explained, severity: 'error', cause: 'losses_unread' });
+}
