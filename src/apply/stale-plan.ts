@@ -8,9 +8,10 @@ import { jsonEquals } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import type { Planning } from '../plan/context.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
-import type { NotApplied } from '../plan/engine-ports.ts';
+import type { ApplyRequest, NotApplied } from '../plan/engine-ports.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { refreshesLog } from '../plan/stack-log-rows.ts';
+import { progressOf } from './confirmation.ts';
 
 interface LivePlan {
   readonly planning: Planning;
@@ -27,20 +28,28 @@ export function isAlreadyApplied({ planning, planned: { plan, steps }, log }: Li
   return isRead && !isHeld && !records && !hasChanges(plan);
 }
 
-/** The refusal of the digest `confirm`, with the signs of what has changed since its review. */
-export function withMismatch(refused: NotApplied, live: LivePlan, confirm: string): NotApplied {
+interface StaleApply extends LivePlan {
+  readonly request: ApplyRequest;
+  readonly begun: ReadonlySet<string>;
+}
+
+/** The refusal of the confirmed digest, with the signs of what has changed since its review. */
+export function withMismatch(refused: NotApplied, live: StaleApply): NotApplied {
   const diagnostics = refused.diagnostics.map((one) =>
-    one.code === 'DIGEST_STALE' ? { ...one, mismatch: mismatchOf(live, confirm) } : one,
+    one.code === 'DIGEST_STALE' ? { ...one, mismatch: mismatchOf(live) } : one,
   );
   return { ...refused, diagnostics };
 }
 
-function mismatchOf({ planning, planned: { plan }, log }: LivePlan, confirm: string): Mismatch {
+function mismatchOf({ planning, planned, log, request, begun }: StaleApply): Mismatch {
+  const [{ plan }, { confirm, plannedBy }] = [planned, request];
   const { playbook, options } = planning.prepared;
   const own = new Set(stacksOfPlaybooks([playbook], options));
   const needed = new Set(playbook.dependants?.flatMap(({ read }) => [...read].map(([stack]) => stack)));
   const open = plan.steps.filter((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);
   return {
+    plannedBy,
+    progress: progressOf(request, planned, begun),
     steps: open.map(({ address, change, held, dangers }) => ({
       address,
       work: held !== null ? 'held' : change === 'none' ? 'record' : change,

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ApplyReport, Plan } from '../core/documents/plan.ts';
 import type { StackSelection } from '../core/documents/stack-selection.ts';
+import type { PlannedBy } from '../core/documents/stale-digest.ts';
 import type { Gap } from '../core/documents/unchecked-reasons.ts';
 import type { SuccessOf } from '../core/log/job-success.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
@@ -40,6 +41,8 @@ export interface Watch {
   readonly selection?: StackSelection | undefined;
   readonly successOf?: SuccessOf | undefined;
   readonly onAlreadyApplied?: (() => void) | undefined;
+  /** The release that the reviewed plan's comment names. */
+  readonly plannedBy?: PlannedBy | undefined;
 }
 
 /** The result or the failure that a command has printed. */

@@ -50,6 +50,7 @@ export function calling<Name extends MethodName>(
       selection: invocation.watch?.selection,
       successOf: invocation.watch?.successOf,
       onAlreadyApplied: invocation.watch?.onAlreadyApplied,
+      plannedBy: invocation.watch?.plannedBy,
       findsUnapplied: invocation.flags.unapplied,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);

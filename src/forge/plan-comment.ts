@@ -1,27 +1,43 @@
 // A stack's comment on a pull request shows its plan, and carries the digest from the review to the apply.
 import { steadyBackoff } from '../core/backoff.ts';
 import { DiagnosticError, diagnostic, diagnosticsOf, failure } from '../core/diagnostics.ts';
+import { otherReleaseText, type PlannedBy } from '../core/documents/stale-digest.ts';
 import type { Clock, Comment, Forge, MergedPullRequest } from './forge.ts';
 
 export interface ShownPlan {
   readonly markdown: string;
   /** Null if the plan failed or was not live. */
   readonly digest: string | null;
+  /** The release of infra that made the digest. */
+  readonly release?: string;
   /** The stacks that the digest does not cover. */
   readonly deferred?: readonly string[];
 }
 
-/** Reviewers see this line. It is the last one, so no text of a playbook can stand in for it. */
-const FOOTER = /\nMerging commit `([0-9a-f]+)` applies the digest `([0-9a-f]{64})`\.\s*$/;
+/** Reviewers see these lines. They are the last ones, so no text of a playbook can stand in for them. */
+const FOOTER =
+  /(?:\nPlanned by infra `([\w.+-]+)`\.\s*)?\nMerging commit `([0-9a-f]+)` applies the digest `([0-9a-f]{64})`\.\s*$/;
+
+interface Review {
+  readonly digest: string;
+  readonly head: string;
+  readonly plannedBy: PlannedBy;
+}
 
 /** A forge indexes a merge late, so it is asked again for a commit's pull request. */
 const INDEX_RETRIES = 4;
 const INDEX_BACKOFF = { firstMs: 1000, longestMs: 8000 };
 const NEW_REVIEW = 'open a pull request from a branch of this repository, and merge it once its plan is reviewed';
 
-function footerOf(head: string, digest: string | null): string {
+function footerOf(head: string, { digest, release }: ShownPlan): string {
   if (digest === null) return `Commit \`${head}\` has no plan that can be applied.`;
-  return `Merging commit \`${head}\` applies the digest \`${digest}\`.`;
+  return `Planned by infra \`${release}\`.\n\nMerging commit \`${head}\` applies the digest \`${digest}\`.`;
+}
+
+/** Null if the comment has no plan that can be applied. */
+function reviewIn(comment: Comment | undefined): Review | null {
+  const [, plannedBy = null, head = '', digest] = FOOTER.exec(comment?.body ?? '') ?? [];
+  return digest === undefined ? null : { digest, head, plannedBy };
 }
 
 function markerOf(name: string): string {
@@ -34,13 +50,13 @@ async function findComment(forge: Forge, pullRequest: number, name: string): Pro
 
 /** Returns a sentence that says what it did. */
 export async function publishPlan(forge: Forge, name: string, plan: ShownPlan): Promise<string> {
-  const { markdown, digest, deferred = [] } = plan;
+  const { markdown, deferred = [] } = plan;
   if (forge.pullRequest === null) return 'This job has no pull request to comment on.';
   const { number, head } = forge.pullRequest;
   if ((await forge.openHead(number)) !== head)
     return `Pull request ${number} is closed or has a newer commit, so its comment stays as it is.`;
   const later = `**Merging does not apply \`${deferred.join('`, `')}\`.** That takes another pull request after this apply.`;
-  const body = [markerOf(name), markdown.trim(), ...(deferred.length > 0 ? [later] : []), footerOf(head, digest)].join(
+  const body = [markerOf(name), markdown.trim(), ...(deferred.length > 0 ? [later] : []), footerOf(head, plan)].join(
     '\n\n',
   );
   const comment = await findComment(forge, number, name);
@@ -50,11 +66,12 @@ export async function publishPlan(forge: Forge, name: string, plan: ShownPlan): 
 }
 
 /** Stops a merge whose apply would be refused. Throws DiagnosticError (DIGEST_STALE). */
-export async function requireSameInQueue(forge: Forge, name: string, digest: string): Promise<void> {
+export async function requireSameInQueue(forge: Forge, name: string, digest: string, release: string): Promise<void> {
   if (forge.queued === null) return;
-  const [, , reviewed] = FOOTER.exec((await findComment(forge, forge.queued, name))?.body ?? '') ?? [];
-  if (reviewed === undefined || reviewed === digest) return;
-  const detail = `In the merge queue, the plan of ${name} is not the one on pull request ${forge.queued}.`;
+  const review = reviewIn(await findComment(forge, forge.queued, name));
+  if (review === null || review.digest === digest) return;
+  const differs = `In the merge queue, the plan of ${name} is not the one on pull request ${forge.queued}.`;
+  const detail = `${otherReleaseText(review.plannedBy, release)} ${differs}`.trim();
   throw failure(
     'DIGEST_STALE',
     detail,
@@ -62,16 +79,17 @@ export async function requireSameInQueue(forge: Forge, name: string, digest: str
   );
 }
 
-/** The digest that the comment showed when its pull request was merged. Throws DiagnosticError (CONFIRM_REQUIRED). */
-export async function reviewedDigest(forge: Forge, name: string, clock: Clock): Promise<string> {
+/** The plan that the comment showed when its pull request was merged. Throws DiagnosticError (CONFIRM_REQUIRED). */
+export async function reviewOfMerge(forge: Forge, name: string, clock: Clock): Promise<Omit<Review, 'head'>> {
   const merged = await waitForMerge(forge, clock);
   const comment = await findComment(forge, merged.number, name);
-  const [, head, digest] = FOOTER.exec(comment?.body ?? '') ?? [];
-  if (comment === undefined || digest === undefined)
+  const review = reviewIn(comment);
+  if (comment === undefined || review === null)
     throw notReviewed(`Pull request ${merged.number} has no live plan of ${name}.`);
-  if (head !== merged.head) throw notReviewed(`The plan on pull request ${merged.number} is not of its last commit.`);
+  if (review.head !== merged.head)
+    throw notReviewed(`The plan on pull request ${merged.number} is not of its last commit.`);
   await requireUnedited(forge, merged, comment);
-  return digest;
+  return { digest: review.digest, plannedBy: review.plannedBy };
 }
 
 /** When the merged pull request got its last plan, in milliseconds. Null if the forge does not tell. */

@@ -4,6 +4,7 @@ import { type Code, type Diagnostic, DiagnosticError } from '../core/diagnostics
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
 import type { StackSelection } from '../core/documents/stack-selection.ts';
+import type { PlannedBy } from '../core/documents/stale-digest.ts';
 import type { JobSuccess, SuccessOf } from '../core/log/job-success.ts';
 import type { KnownFindings } from '../core/news/finding-lifecycle.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
@@ -27,6 +28,8 @@ export interface Caller {
   readonly onSuccess?: (success: JobSuccess) => void;
   /** An apply job's. With it, `apply` passes a plan of another digest that has nothing left to do, and calls it. */
   readonly onAlreadyApplied?: (() => void) | undefined;
+  /** The release that the reviewed plan's comment names. */
+  readonly plannedBy?: PlannedBy | undefined;
   /**
    * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
    * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.

@@ -10,7 +10,7 @@ export const REFUSALS = {
   DIGEST_STALE: entry(
     'refused',
     'The confirmed plan no longer holds',
-    "The playbook, the cloud or the log has changed since the plan, or the digest is another plan's. `apply` sent nothing.",
+    "The playbook, the cloud or the log has changed since the plan, another release of infra made the plan, or the digest is another plan's. `apply` sent nothing.",
   ),
   PLAN_TOO_OLD: entry(
     'refused',

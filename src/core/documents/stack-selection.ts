@@ -1,6 +1,8 @@
 // The stacks that a pull request changes, as the jobs of `infra ci` hold them. Paths start at the job's folder.
+
 import { closureOf, groupBy } from '../graph.ts';
 import type { JsonObject } from '../values/value.ts';
+import type { PlannedBy, Progress } from './stale-digest.ts';
 
 /** How a stack differs between two checkouts. For its entry and the other settings, `path` is infra.yaml. */
 export interface StackDifference {
@@ -87,6 +89,8 @@ export type TipConflict = {
 
 /** The signs of why an apply job's live plan is not the reviewed one. */
 export interface Mismatch {
+  readonly plannedBy: PlannedBy | undefined;
+  readonly progress: Progress | null;
   /** The live plan's steps that are not done. `work` is the step's change, or `held` or `record`. */
   readonly steps: readonly { readonly address: string; readonly work: string; readonly isChangedOutside: boolean }[];
   /** The last applies of other plans, to the job's stacks and to those that they need. `at` is in milliseconds. */

@@ -1,8 +1,8 @@
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
-import type { Plan } from '../../core/documents/plan.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/engine-ports.ts';
+import type { StoredPlan } from '../../plan/store/plan-store.ts';
 import { addInputFiles, unreadFileNotes, withReadableFiles } from '../../playbook/files/input-files.ts';
 import {
   hasTexts,
@@ -29,7 +29,7 @@ import { withForgottenStack } from './missing-stack-hint.ts';
 import { withMovedSteps } from './moved-step-hint.ts';
 import { overruledByPlaybook, overruledByStoredPlan } from './overridden-flags.ts';
 import { ownStackOf, refuseOtherStacks, stackWorkloads } from './resolve-stack-flag.ts';
-import { asDamagedPlan, planToApply } from './stored-plan.ts';
+import { asStalePlan, planToApply } from './stored-plan.ts';
 import { workloadsOfOtherStacks } from './workloads-of-other-stacks.ts';
 
 /**
@@ -91,7 +91,7 @@ async function sharedConfiguration(call: Call, first: string, others: readonly s
 export async function openStoredPlan(
   call: Call,
   digest: string,
-  openStacks: (call: Call, inputs: PlaybookInputs, plan: Plan) => Promise<LoadedPlaybook>,
+  openStacks: (call: Call, inputs: PlaybookInputs, stored: StoredPlan) => Promise<LoadedPlaybook>,
 ): Promise<LoadedPlaybook> {
   const { flags } = call;
   refusePlaybookFlags(flags);
@@ -121,12 +121,12 @@ export async function openStoredPlan(
   };
   const inputs = { config, source, options };
   const loaded = await (options.stacks === undefined
-    ? openSource(call, inputs, digest)
-    : openStacks(call, inputs, stored.plan));
+    ? openSource(call, inputs, stored)
+    : openStacks(call, inputs, stored));
   return { ...loaded, notices: [...loaded.notices, ...overruledByStoredPlan(flags, stored.options)] };
 }
 
-export async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: string): Promise<LoadedPlaybook> {
+export async function openSource(call: Call, inputs: PlaybookInputs, stored?: StoredPlan): Promise<LoadedPlaybook> {
   const { host, flags, command, catalogues } = call;
   const { config, options } = inputs;
   const mustWrite = command === 'apply' || (WRITES_WHEN_CONFIRMED.has(command) && flags.confirm !== null);
@@ -134,7 +134,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
   const tokenOf = await knownTokens(call, config.credentials);
   const { playbook, diagnostics, scope, source } = await loadPlaybook(call, inputs, tokenOf).catch(
     async (error: unknown) => {
-      if (storedDigest !== undefined) throw asDamagedPlan(error, storedDigest);
+      if (stored !== undefined) throw asStalePlan(error, stored);
       if (!(error instanceof DiagnosticError)) throw error;
       const found = await withMovedSteps(error.diagnostics, host.cwd, config, inputs.source.files);
       throw found === error.diagnostics ? error : new DiagnosticError(found);
@@ -147,7 +147,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
       ? []
       : checkCredentialNames(playbook, Object.keys(config.credentials), config.envListing.file);
     throwErrors(credentials);
-    if (storedDigest === undefined) notices.push(...overruledByPlaybook(call, { playbook, options }));
+    if (stored === undefined) notices.push(...overruledByPlaybook(call, { playbook, options }));
     notices.push(...(options.offline ? offlineEmulatorNote(flags, options) : credentials));
   }
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));

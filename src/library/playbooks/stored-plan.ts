@@ -2,12 +2,14 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { causeOf, type Diagnostic, DiagnosticError, detailText, diagnostic, failure } from '../../core/diagnostics.ts';
+import { otherReleaseText } from '../../core/documents/stale-digest.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanResult } from '../../plan/engine-ports.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/store/plan-store.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import type { PlaybookFile } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
+import { VERSION } from '../version.ts';
 import { withLog } from '../wiring/logs.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import type { Configuration } from '../workspace/configuration.ts';
@@ -50,7 +52,7 @@ export async function keepSharedPlan(
   if (run.sharedPlans === null) return;
   const { folder, options, source } = run.loaded;
   const savedAt = plannedAt ?? new Date(run.host.now()).toISOString();
-  const stored = { ...result, verb: result.plan.command, options, source, savedAt };
+  const stored = { ...result, verb: result.plan.command, options, source, savedAt, plannedBy: VERSION };
   await sharePlan(run.sharedPlans, dirname(folder.root), stored, by);
 }
 
@@ -104,13 +106,19 @@ export async function changedPlaybookWarning({ host, flags, loaded }: PlanPlaces
   return diagnostic('PLAYBOOK_CHANGED', detail.join(' '), { hint });
 }
 
-/** The playbook was valid when the plan was stored, so an error now means that the file was changed. */
-export function asDamagedPlan(error: unknown, digest: string): unknown {
+/** The playbook was valid when the plan was stored, so an error now means that the file or infra itself has changed. */
+export function asStalePlan(error: unknown, { plan, plannedBy }: StoredPlan): unknown {
   if (!(error instanceof DiagnosticError)) return error;
   // The files of a fileset are not stored.
   if (error.diagnostics.some(({ code }) => code === 'FILESET_UNREADABLE')) return error;
   const why = 'The playbook stored with this plan has errors.';
-  return new DiagnosticError([damaged(digest, why), ...error.diagnostics]);
+  const ofRelease = otherReleaseText(plannedBy, VERSION);
+  const hint = 'correct the playbook, and plan again';
+  const stale =
+    ofRelease === ''
+      ? damaged(plan.digest ?? '', why)
+      : diagnostic('DIGEST_STALE', `${ofRelease} ${why} Nothing was sent.`, { hint });
+  return new DiagnosticError([stale, ...error.diagnostics]);
 }
 
 function damaged(digest: string, why: string) {
@@ -128,7 +136,7 @@ export async function keepPlan(
   try {
     await folder.prepare();
     const savedAt = new Date(now).toISOString();
-    savePlan(folder.plans, { ...result, verb: result.plan.command, options, source, savedAt });
+    savePlan(folder.plans, { ...result, verb: result.plan.command, options, source, savedAt, plannedBy: VERSION });
   } catch (error) {
     throw planWriteError(error, folder.plans);
   }

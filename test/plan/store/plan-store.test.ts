@@ -45,6 +45,7 @@ const stored: StoredPlan = {
   options: { ...DEFAULT_OPTIONS, stack: 'prod' },
   source,
   savedAt: '2026-01-02T03:04:05.000Z',
+  plannedBy: '1.2.3',
   plan,
   digestInput,
 };

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StackSelection } from '../../../core/documents/stack-selection.ts';
+import type { PlannedBy } from '../../../core/documents/stale-digest.ts';
 import type { SuccessOf } from '../../../core/log/job-success.ts';
 import type { Clock, Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
@@ -30,6 +31,8 @@ export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
   readonly successOf?: SuccessOf;
   /** Set if a plan with nothing left to do passes, whatever its digest. */
   readonly onAlreadyApplied?: (() => void) | undefined;
+  /** The release that the reviewed plan's comment names. */
+  readonly plannedBy?: PlannedBy | undefined;
 }
 
 export interface Job extends JobRequest {

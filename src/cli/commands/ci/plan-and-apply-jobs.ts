@@ -1,8 +1,9 @@
 import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
 import { type ApplyReport, hasDeferred, type PlanStep } from '../../../core/documents/plan.ts';
 import { isUrn } from '../../../core/steps/address.ts';
-import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
+import { publishPlan, requireSameInQueue, reviewOfMerge } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import { VERSION } from '../../../library/version.ts';
 import { openEditNames } from '../../../views/model/plan/open-edits.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { exitOfApply, exitOfSteps } from '../../exit-codes.ts';
@@ -39,6 +40,7 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
   const shown = {
     markdown: [...notices, ...(lacking === null ? [] : [commentOn(lacking)]), ...warnings, markdown].join('\n\n'),
     digest: isComplete(code) ? digest : null,
+    release: VERSION,
     deferred: deferredIn(result),
   };
   for (const warning of warnings) job.runner.say(warning.replaceAll('**', ''));
@@ -48,7 +50,7 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
   if (earlier?.explainsFailure) return EXIT.done;
   if (isComplete(code) && digest === null && !job.command.flags.offline)
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
-  if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest);
+  if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest, VERSION);
   return exitOfPlanJob(result);
 }
 
@@ -68,10 +70,13 @@ export async function apply(given: Job): Promise<ExitCode> {
       throw error;
     };
   const selected = await withSelection(given).catch(tellFailure(given));
-  const digest =
-    given.flags.confirm ?? (await reviewedDigest(given.forge, given.name, clockOf(given)).catch(tellFailure(selected)));
-  const job = { ...selected, digest };
-  const end = await applyReviewed(job, digest).catch(tellFailure(job));
+  const { confirm } = given.flags;
+  const review =
+    confirm === null
+      ? await reviewOfMerge(given.forge, given.name, clockOf(given)).catch(tellFailure(selected))
+      : { digest: confirm };
+  const job = { ...selected, ...review };
+  const end = await applyReviewed(job, review.digest).catch(tellFailure(job));
   await tellOutcome(job, end);
   return end.exit;
 }

@@ -8,10 +8,12 @@ import {
   selectedForJob,
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
+import { otherReleaseText, progressText } from '../../../core/documents/stale-digest.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { reviewedAt } from '../../../forge/plan-comment.ts';
+import { VERSION } from '../../../library/version.ts';
 import { code, plain } from '../../../views/markdown/escape.ts';
 import type { Job } from './job-flags.ts';
 
@@ -112,7 +114,7 @@ const NO_SIGN =
   "The event log shows no cause. Usually another merge has changed these stacks between this pull request's last plan and its merge.";
 
 function mismatchText(
-  { steps, applies, published }: Mismatch,
+  { plannedBy, progress, steps, applies, published }: Mismatch,
   reviewTime: number | null,
   later: readonly string[],
   diagnostics: readonly Diagnostic[],
@@ -127,6 +129,7 @@ function mismatchText(
   const isBlocked = diagnostics.some((one) => one.code === 'NOT_EMPTY' || one.code === 'IN_USE');
   const about = (names: readonly string[], text: (list: string) => string) =>
     names.length === 0 ? [] : text(codeList(names, MOST_DETAILS));
+  const ofRelease = otherReleaseText(plannedBy, VERSION);
   const causes = [
     later,
     about(applied(false), (list) => `Another run has applied ${list} since the review.`),
@@ -143,13 +146,18 @@ function mismatchText(
     published,
     (list) => `Another run has published outputs of ${list} that are new to this job's stacks.`,
   );
-  const cause = [causes.length > 0 ? causes : likely].flat().join(' ') || NO_SIGN;
+  const cause = [causes.length > 0 ? causes : likely].flat().join(' ') || (ofRelease === '' ? NO_SIGN : '');
+  const refusal = 'This job wrote nothing, because its plan is no longer the reviewed one.';
+  const replaced = about(
+    progress?.replaced ?? [],
+    (list) => `Leave out ${code('--replace')} for ${list}: that is done.`,
+  );
   const work = [...groupBy(steps, (step) => step.work)].map(([word, all]) => {
     const addresses = all.map(({ address }) => address);
     return `${word} ${codeList(addresses, MOST_DETAILS)}`;
   });
   return [
-    `This job wrote nothing, because its plan is no longer the reviewed one. ${cause}`,
+    [plain(ofRelease), refusal, cause, progressText(progress), replaced].flat().filter(Boolean).join(' '),
     ...(work.length === 0 ? [] : [`These steps of its plan are not applied: ${work.join('; ')}.`]),
   ];
 }

@@ -76,6 +76,7 @@ export function runUnshown(
       selection: job.selection,
       successOf: job.successOf,
       onAlreadyApplied: job.onAlreadyApplied,
+      plannedBy: job.plannedBy,
     });
     if (!isComplete(code) && afterFailure !== undefined) job.runner.say(hintText(afterFailure));
     const result = results.at(-1) ?? textOnly(failedText(verb));

@@ -1,0 +1,28 @@
+// Two things that every refusal of a stale digest tells, in the terminal and on a pull request.
+
+/** The release of infra that made a plan. Null if the stored plan or the comment names none. */
+export type PlannedBy = string | null;
+
+/** Empty if the `running` release made the plan, or if nothing tells which one did. */
+export function otherReleaseText(plannedBy: PlannedBy | undefined, running: string): string {
+  if (plannedBy === undefined || plannedBy === running) return '';
+  const maker = plannedBy === null ? 'An earlier release' : `Release ${plannedBy}`;
+  return `${maker} of infra made the reviewed plan, and this is ${running}. An upgrade can change a plan's digest.`;
+}
+
+/** How far the earlier applies of a plan have got. */
+export interface Progress {
+  readonly done: number;
+  /** The number of its steps that write or record. Null if the plan is not stored. */
+  readonly total: number | null;
+  /** The addresses of the steps that `--replace` names, and whose old resource is gone. */
+  readonly replaced: readonly string[];
+}
+
+/** Empty if no apply of the plan has begun. */
+export function progressText(progress: Progress | null): string {
+  if (progress === null) return '';
+  const { done, total } = progress;
+  const steps = `${total ?? done} ${(total ?? done) === 1 ? 'step' : 'steps'}`;
+  return `An earlier apply of this plan has done ${total === null ? steps : `${done} of its ${steps}`}.`;
+}
