@@ -20,7 +20,7 @@ interface Going {
 /** Adds to the delete steps the dependencies that the log asks for. Their sequence stays as it is. */
 export function orderDeletes(steps: readonly PreparedStep[], deletion: Related): readonly PreparedStep[] {
   const order = new LogOrder(steps, deletion);
-  // The digest of a destroy covers only the order that its playbook states. Other ways have none but the log's.
+  // A destroy's firm order is its playbook's, which the log must not turn into a cycle. Other ways have only the log's.
   const firm = deletion.way === 'destroy' ? steps : order.withFirmDependencies();
   return [order.byDependencies(), order.byNeeds()].reduce(
     (ordered, first) => withSoftDependencies(ordered, ({ step }) => first.get(step.address) ?? []),

@@ -1,4 +1,4 @@
-// A step gets `dependsOn` and `after` before any read, and digests cover them. All further order is in its `edges`.
+// A step gets `dependsOn` and `after` before any read. All further order is in its `edges`.
 
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { junctionsIn, topologicalOrder } from '../../core/graph.ts';
