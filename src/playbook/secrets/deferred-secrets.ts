@@ -66,7 +66,7 @@ export function withSecretMarks(refs: readonly Reference[], marked: readonly Ref
 /** A secret is never filled in beforehand, where a plan could show it. */
 function markedSecret(ref: Reference): Reference {
   if (ref.isPayload || ref.isSecret) return ref;
-  return withMarks({ ...ref, isSecret: true }, { declared: undefined, shown: undefined, likely: undefined });
+  return withMarks({ ...ref, isSecret: true }, { declared: undefined, likely: undefined });
 }
 
 /** A secret's source is the result as its step gives it. The secret converts that itself, whenever it is revealed. */
