@@ -253,9 +253,8 @@ function retained(ownership: Ownership, { fact }: Create, reason: Reason): Undon
   const { kind, why } = reason;
   const owned = ownership.entryOf(fact.urn);
   const hint = owned && reason.obstacle && wayPast({ ownership }, reason, { way: 'rollback', owned })?.hint;
-  const isProtected = kind === 'protected';
-  const detail = isProtected ? 'it is protected (protect: true).' : sentence`it is ${phraseSentence(why)}.`;
-  return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail, { hint: hint ?? null }) };
+  const code = kind === 'protected' ? 'PROTECTED' : 'CONFLICT';
+  return { kind: 'retained', why: diagnostic(code, sentence`it is ${phraseSentence(why)}.`, { hint: hint ?? null }) };
 }
 
 /**

@@ -186,9 +186,9 @@ describe('the gateway', () => {
     const report = await house.applied(guarded);
     expect(outcomesOf(report)).toEqual({ ...all('rolled_back'), address: 'changed', instance: 'failed' });
     const address = report.steps.find((step) => step.address === 'address');
-    expect(address?.diagnostics.at(-1)).toMatchObject({
-      code: 'CONFLICT',
-      detail: expect.stringContaining('not undone'),
+    expect(withTexts(address?.diagnostics.at(-1))).toMatchObject({
+      code: 'PROTECTED',
+      detail: 'Made by this run and not undone: it is protected.',
     });
     expect(withTexts(report.diagnostics.find(({ code }) => code === 'ROLLBACK_INCOMPLETE'))).toMatchObject({
       detail: expect.stringContaining('Kept: address.'),

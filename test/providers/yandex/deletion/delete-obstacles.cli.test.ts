@@ -124,3 +124,10 @@ test('the network is still said to be held after an earlier run has deleted its 
   await cloud.applied('--prune');
   expect(await shown()).toMatch(/"STILL_HELD".*Deleted within the last day, and may have used it: the container app/s);
 });
+
+test("destroy holds an address that has the cloud's protection, and deletes the rest", async () => {
+  const address = { name: 'ip', zone_id: 'ru-central1-a', deletion_protection: true };
+  const cloud = await openServices({ ...only(EVERYTHING, 'net'), ip: ['vpc.address', address] });
+  const { summary } = await cloud.json('destroy', 'playbook.yaml');
+  expect(summary).toMatchObject({ held: 1, blocked: 0, delete: 1 });
+});

@@ -71,9 +71,10 @@ describe('deletes', () => {
     expect(diagnostics).toEqual([]);
     expect(declarations.get('drop_network')).toMatchObject({
       dependsOn: [],
-      after: ['drop_subnet', 'drop_instance'],
+      after: ['drop_subnet'],
       mayUse: ['drop_subnet'],
     });
+    expect(declarations.get('drop_subnet')).toMatchObject({ after: ['drop_instance'] });
     expect(declarations.get('drop_instance')).toMatchObject({ dependsOn: [], after: [], mayUse: [] });
     expect(declarations.get('drop_subnet')?.urn).toBe(`yandex:vpc:subnet:${FOLDER}/acme/gateway/subnet`);
   });
