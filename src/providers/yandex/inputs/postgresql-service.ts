@@ -3,7 +3,6 @@
 import * as z from 'zod/mini';
 import { type JsonObject, mapAt, objectOf } from '../../../core/values/value.ts';
 import { accepted, booleanField, choiceField, numberField, objectField, rejected } from '../../kit/inputs.ts';
-import { added } from '../define-kind.ts';
 import type { Field } from '../kind-types.ts';
 import { properties } from '../yc/flag-values.ts';
 import { bool, int, word } from '../yc/response-schemas.ts';
@@ -45,7 +44,7 @@ const DIAGNOSTICS = objectField(
   (given) => accepted({ enabled: true, ...given }),
 );
 
-const FIELDS: readonly Field[] = [
+export const SERVICE_FIELDS: readonly Field[] = [
   ...ACCESS_KEYS.map((key) => switchField(key, `--${key.replace('_', '-')}`)),
   {
     input: clockField('backup_window_start'),
@@ -88,8 +87,6 @@ const FIELDS: readonly Field[] = [
     updateFlag: (isOn) => [`--connection-pool-discard=${isOn}`],
   },
 ];
-
-export const SERVICE_FIELDS = FIELDS.map(added);
 
 export const serviceConfigRow = {
   access: z.optional(
