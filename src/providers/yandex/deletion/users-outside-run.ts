@@ -73,12 +73,9 @@ function isLeftToEngine(user: Live, used: Ending, target: Target): boolean {
   const { declaration, plan, urnsOf } = target;
   if (user.madeFor !== undefined && plan?.stepFor(user.madeFor.id) === 'delete') return true;
   const isRead = declaration.replacedBy === undefined && plan?.stepFor(user.id) !== undefined;
-  // Released plans order another stack's user by its obstacle, if an input can name the resource.
-  const isOrderedByObstacle =
-    canUse(kindOf(user.kind), kindOf(used.kind)) || kindOf(used.kind).links.namedIn !== undefined;
   // A version has no labels, so its delete step does not know the label `infra-owner`.
   const isSibling = standingOf(user.labels, { ...ownerOf(declaration), owner: '' }) === 'sibling';
-  if (isStrangers(user, target) && !(isSibling && kindOf(used.kind).child)) return isRead && !isOrderedByObstacle;
+  if (isStrangers(user, target) && !(isSibling && kindOf(used.kind).child)) return isRead;
   // Only a plan has the log. It has judged the stack's own users.
   if (plan === null || isRead) return true;
   const recorded = textsIn(urnsOf?.(user.id).map((urn) => plan.logged.owned.get(urn)?.lastDesired ?? null) ?? []);

@@ -165,11 +165,7 @@ export const serverlessTrigger = defineKind({
     check: (triggers) => triggers.flatMap(disputedBatch),
     claims: (values) => (values['queue_id'] ? [`the queue ${values['queue_id']}`] : []),
   },
-  uses: {
-    further: ['service_account', 'serverless_api_gateway', 'storage_bucket'],
-    // A dead letter queue's account is among the further uses, because released plans have no order for it.
-    blocking: ({ fields }) => FIELDS.flatMap(({ needs }) => (needs === undefined ? [] : textAt(fields, needs.field))),
-  },
+  uses: { further: ['serverless_api_gateway', 'storage_bucket'] },
   requests: { subcommand: (desired) => textAt(desired, 'type').replace('_', '-') },
   import: {
     obstacle: ({ function_id, container_id }) =>

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../../support/cloud/google.ts';
 import { OTHER_FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
@@ -50,27 +48,15 @@ describe("a log group's deletion", () => {
     });
   }
 
-  async function orderIn(cloud: YcCloud) {
-    const plan = await destruction(cloud);
-    const stored = JSON.parse(readFileSync(join(cloud.folder, '.infra/plans', `${plan.digest}.json`), 'utf8'));
-    return {
-      planned: stepAt<Entry>(plan, 'logs').depends_on,
-      digested: stepAt<Entry>(stored.digest_input, 'logs').depends_on,
-    };
-  }
+  const orderIn = async (cloud: YcCloud) => stepAt<Entry>(await destruction(cloud), 'logs').depends_on;
 
-  test.each([
-    ['logs', ['app']],
-    ['app', ['app']],
-    ['tick', ['app']],
-    ['nothing', ['app', 'tick']],
-  ])('has the digest of the releases with %s in another folder', async (there, digested) => {
-    expect(await orderIn(await withOneThere(there))).toMatchObject({ digested });
+  test.each(['logs', 'app', 'tick'])('waits for its user, with %s in another folder', async (there) => {
+    expect(await orderIn(await withOneThere(there))).toContain('app');
   });
 
-  test("waits for a possible user in a folder that can't be listed, outside the digest", async () => {
+  test("waits for a possible user in a folder that can't be listed", async () => {
     const blind = refusing(await withOneThere('app'), new RegExp(`^serverless trigger list .*${OTHER_FOLDER}`));
-    expect(await orderIn(blind)).toEqual({ planned: ['app', 'tick'], digested: ['app'] });
+    expect(await orderIn(blind)).toEqual(['app', 'tick']);
   });
 });
 
@@ -163,6 +149,17 @@ describe('a user that only its details show', () => {
       expect(JSON.stringify(stepAt(plan, 'secret')).match(/can't tell what uses/g)).not.toBeNull();
     },
   );
+
+  test("the delete of a dead letter queue's account waits for that of its trigger", async () => {
+    const cloud = await openServices(ACCOUNT);
+    const written = { ...dead_letter_queue, service_account_id: theOne(cloud, 'iam service-account').id };
+    const trigger = { ...timer, dead_letter_queue: written, service_account_dependency: 'other' };
+    const steps: Steps = { ...only(BASE, 'account', 'other'), ...TRIGGER, user: ['serverless.trigger', trigger] };
+    declareServices(cloud, steps);
+    await cloud.applied();
+    expect(stepAt<Entry>(await destruction(cloud), 'account').depends_on).toContain('user');
+    expectExit(await destroy(cloud), 0);
+  });
 
   test("does not block a destroy if it is the stack's own", async () => {
     const cloud = await openServices({ ...BASE, ...CONTAINER });
