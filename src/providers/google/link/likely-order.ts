@@ -3,7 +3,7 @@
 
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { withLikely } from '../../../core/values/declared-results.ts';
-import { isKnown, onceWeakly, referencesIn, type ValueObject } from '../../../core/values/value.ts';
+import { isKnown, onceWeakly, type ValueObject } from '../../../core/values/value.ts';
 import { readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { type Draft, FolderResolver } from './folder-references.ts';
@@ -30,9 +30,7 @@ function withOrder(declaration: Declaration, draft: Draft, order: Order): Declar
   const inferred = draft.spec.kind === 'read' ? [] : order.inferredFor(draft);
   const soft = without([...inferred, ...order.softFor(draft)], [...stated, ...dependsOn, ...softDependsOn]);
   const grants = without(order.grantsFor(draft) ?? [], awaitedGrants);
-  // The digest of a released destroy has a delete for a resource that refers to its container.
-  const referred = referencesIn(declaration.desired).map(({ address }) => address);
-  const containers = draft.spec.kind === 'read' ? [] : without(order.containersOf(draft), [...referred, ...needs]);
+  const containers = draft.spec.kind === 'read' ? [] : without(order.containersOf(draft), needs);
   if (soft.length + grants.length + containers.length === 0) return declaration;
   return {
     ...declaration,

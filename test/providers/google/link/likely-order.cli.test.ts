@@ -335,3 +335,13 @@ it('destroy lets a resource go with its project, if it waits for that and takes 
   await cloud.applied();
   expect(stepAt<PlannedStep>(await cloud.json('destroy playbook.yaml'), 'topic').change).toBe('none');
 });
+
+it('destroy lets a resource go with the project that it refers to', async () => {
+  const cloud = await openProject();
+  const owner = google('project', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-new', parent: ORG });
+  const account = google('account', 'iam.serviceAccounts.ensure', { project: 'acme-new', name: 'worker' });
+  const input = { name: 'projects/{{ steps.account.resource.projectId }}/topics/events', labels: { of: NUMBER } };
+  cloud.declare([owner, account, google('topic', 'pubsub.topics.ensure', input)], { protect: false });
+  await cloud.applied();
+  expect(stepAt<PlannedStep>(await cloud.json('destroy playbook.yaml'), 'topic').change).toBe('none');
+});
