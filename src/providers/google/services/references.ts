@@ -37,7 +37,6 @@ const below = (prefixes: string | readonly string[], rows: References): Referenc
   );
 
 const NETWORK = completed('compute.networks');
-const PARTIAL_NETWORK = { ...NETWORK, withoutKeys: 'global/networks/{name}' };
 const NETWORK_ID = sent('compute.networks', 'global/networks');
 const NETWORK_LINK = { ...NETWORK, base: 'https://www.googleapis.com/compute/v1/' };
 const SUBNET = local(completed('compute.subnetworks'));
@@ -436,7 +435,7 @@ const byKind: ReferenceTable['byKind'] = {
     'config.softwareConfig.airflowRbacConfig.bindings.members': MEMBER,
   }),
   'compute.addresses': () => ({
-    network: PARTIAL_NETWORK,
+    network: NETWORK,
     subnetwork: SUBNET,
     ipCollection: IP_COLLECTION,
     networkAttachment: NETWORK_ATTACHMENT,
@@ -484,7 +483,7 @@ const byKind: ReferenceTable['byKind'] = {
     },
   }),
   'compute.firewallPolicies.rules': policyRule,
-  'compute.firewalls': () => ({ network: PARTIAL_NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL }),
+  'compute.firewalls': () => ({ network: NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL }),
   'compute.forwardingRules': () => ({
     ...IN_NETWORK,
     IPAddress: { ...RULE_ADDRESS, meaning: 'projects/{project}/{place}/addresses/{name}' },
@@ -545,7 +544,7 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.machineImages': () => ({ 'sourceDiskEncryptionKeys.sourceDisk': SOURCE_DISK }),
   'compute.networkEdgeSecurityServices': () => ({ securityPolicy: SECURITY_POLICY }),
   'compute.networkEndpointGroups': () => ({
-    network: { ...NETWORK, withoutKeys: null },
+    network: NETWORK,
     subnetwork: SUBNET,
     'cloudRun.service': local(RUN_SERVICE_ID),
     'cloudFunction.function': local(FUNCTION_ID),
@@ -553,10 +552,10 @@ const byKind: ReferenceTable['byKind'] = {
     pscTargetService: { ...sent('compute.serviceAttachments'), takesOthers: true },
   }),
   'compute.networks': () => ({ networkProfile: completed('projects/{project}/global/networkProfiles/{name}') }),
-  'compute.networks.peerings': () => ({ network: PARTIAL_NETWORK }),
+  'compute.networks.peerings': () => ({ network: NETWORK }),
   'compute.nodeGroups': () => ({ nodeTemplate: completed('compute.nodeTemplates') }),
   'compute.routers': () => ({
-    network: PARTIAL_NETWORK,
+    network: NETWORK,
     ...below('interfaces', routerInterface()),
     ...below('nats', nat()),
     'bgpPeers.routerApplianceInstance': sent('compute.instances'),
@@ -566,10 +565,10 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.routers.interfaces': routerInterface,
   'compute.routers.nats': nat,
   'compute.routes': () => ({
-    network: PARTIAL_NETWORK,
+    network: NETWORK,
     nextHopInstance: MACHINE,
     nextHopVpnTunnel: unclearInTerraform(completed('compute.vpnTunnels')),
-    nextHopGateway: { ...completed('global/gateways/{name}'), withoutKeys: 'global/gateways/{name}' },
+    nextHopGateway: completed('global/gateways/{name}'),
     nextHopIlb: {
       ...refused('compute.forwardingRules', 'regions/<region>/forwardingRules/<rule>, or an IP address'),
       takes: /[/.:]/,
@@ -579,7 +578,7 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.serviceAttachments': () => ({ natSubnets: SUBNET, 'consumerAcceptLists.networkUrl': NETWORK_LINK }),
   'compute.snapshots': () => ({ sourceDisk: SOURCE_DISK }),
   'compute.subnetworks': () => ({
-    network: PARTIAL_NETWORK,
+    network: NETWORK,
     ...rangeSources(),
     ...below('secondaryIpRanges', rangeSources()),
   }),
@@ -721,7 +720,7 @@ const byKind: ReferenceTable['byKind'] = {
     'internalCheckers.network': sent('compute.networks'),
   }),
   'pubsub.subscriptions': () => ({
-    topic: { ...TOPIC, withoutKeys: 'projects/{project}/topics/{name}' },
+    topic: TOPIC,
     'deadLetterPolicy.deadLetterTopic': TOPIC,
     'bigqueryConfig.table': {
       ...refused('bigquery.datasets.tables', '<project>.<dataset>.<table>'),

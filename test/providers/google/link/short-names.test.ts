@@ -36,3 +36,19 @@ test.each<[string, Value, string[], string?]>([
 ])('%s is accepted', (_, network, declaredAs, verb) => {
   expect(errorsOf(network, declaredAs, verb)).toEqual([]);
 });
+
+test.each<[string, string, Record<string, Value>]>([
+  ['network', 'compute.routers', { name: 'projects/acme-shop/regions/us-east1/routers/out', network: 'shared' }],
+  ['network', 'compute.firewalls', { name: 'projects/acme-shop/global/firewalls/ssh', network: NAME_OF_FIRST }],
+  ['router', 'compute.routers.nats', { project: 'acme-shop', region: 'us-east1', router: 'egress', name: 'all' }],
+])('a misplaced %s is refused in a step of %s that takes no key of place', (key, kind, input) => {
+  const egress = { name: 'projects/acme-host/regions/us-east1/routers/egress', network: HOST };
+  const { diagnostics } = linked([
+    stepOf('net0', 'compute.networks.ensure', { name: HOST, autoCreateSubnetworks: false }),
+    stepOf('router', 'compute.routers.ensure', egress),
+    stepOf('it', `${kind}.ensure`, input),
+  ]);
+  expect(diagnostics.filter(({ code }) => code === 'PLACE_CONFLICT')).toMatchObject([
+    { address: 'it', hint: expect.stringContaining(`write ${key}: projects/acme-host/`) },
+  ]);
+});

@@ -297,8 +297,7 @@ class NameBuilder {
 
   #noteShortParent({ pieces, segments }: NameTemplate, textOf: (segments: readonly string[]) => readonly Text[]): void {
     const holder = pieces.findLast(({ sort, word }) => sort === 'holder' && !word.startsWith('{'));
-    const isAsReleased = this.#kind.rules.shortForm.wasShort === true && this.#completion.used.size === 0;
-    if (holder === undefined || isAsReleased) return;
+    if (holder === undefined) return;
     const key = this.#keyOf(holder.key) ?? holder.key;
     const from = stepNamedBy(this.#input[key]);
     const idOf = (part: Unknown) => (part === this.#input[key] && from !== undefined ? '*' : shortIdOf(part));

@@ -2,13 +2,13 @@
 
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
 import { lastField, withValue } from '../../../../core/value-paths.ts';
-import { isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { isUnknown, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
 import { isZone, lastId, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
 import { type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
-import { type References, type Referring, referringValues } from '../model/references.ts';
+import { type Referring, referringValues } from '../model/references.ts';
 import type { Verb } from './short-name.ts';
 
 interface Referrer {
@@ -19,31 +19,15 @@ interface Referrer {
   readonly isShort: boolean;
 }
 
-const hasKeylessForms = onceWeakly((references: References) =>
-  Object.values(references).some((one) => one.withoutKeys !== undefined),
-);
-
 export function withFullReferences(input: ValueObject, referrer: Referrer): ValueObject {
-  const { references } = referrer.kind.rules;
   const own = relativeName(textAt(input, 'name') || textAt(input, 'parent'));
-  const isPlaced = own !== '' && referrer.verb === 'ensure';
-  const isKeyless = !isPlaced || (referrer.completion.used.size === 0 && hasKeylessForms(references));
-  const fullValue = (one: Referring): Value => {
-    if (!isKeyless) return completed(one, own, referrer);
-    return keylessName(one, own) ?? (isPlaced && !isUnknown(one.value) ? completed(one, own, referrer) : one.value);
-  };
+  if (own === '' || referrer.verb !== 'ensure') return input;
   let result = input;
-  for (const one of referringValues(references, input)) {
-    const value = one.reference.bareId === 'completed' ? fullValue(one) : one.value;
+  for (const one of referringValues(referrer.kind.rules.references, input)) {
+    const value = one.reference.bareId === 'completed' ? completed(one, own, referrer) : one.value;
     if (value !== one.value) result = withValue(result, one.path, value);
   }
   return result;
-}
-
-function keylessName({ value, reference: { withoutKeys } }: Referring, own: string): string | undefined {
-  if (withoutKeys == null || typeof value !== 'string' || SHORT_NAME.exec(value)?.[2] !== value) return undefined;
-  const name = withoutKeys.replace('{project}', projectOf(own)).replace('{name}', value);
-  return name.includes('//') ? undefined : name;
 }
 
 /** An id, or the collection and the id. An IP address is none. */

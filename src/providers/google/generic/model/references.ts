@@ -10,7 +10,7 @@ export interface Reference {
    * The treatment of a bare id:
    * - `completed`: Google takes only a path, so infra makes one in the step's own project and place.
    * - `refused`: Google takes no id, and the id is not enough for a path. The plan warns.
-   * - `sent`: Google takes it, or may. Completing it would change the digest of a working playbook.
+   * - `sent`: Google takes it, or may. So it is sent as it is written.
    */
   readonly bareId: 'completed' | 'refused' | 'sent';
   /** For `sent`: the name that Google takes the id for. */
@@ -23,12 +23,6 @@ export interface Reference {
   readonly instead?: (written: string) => string;
   /** The short values that Google takes as they are, and that name no resource. */
   readonly keywords?: readonly string[];
-  /**
-   * For `completed`: the name in a step that takes nothing from the keys of place, also in a delete. The digests of
-   * released plans have this spelling, and such a step's references are not held against other steps' places.
-   * Null: the spelling is the usual one, and only the results of other steps go unchecked.
-   */
-  readonly withoutKeys?: string | null;
   /** The relative name behind a value that is no plain path, in the resource `own`. Null if there is none to check. */
   readonly nameIn?: (value: string, own: string) => string | null;
   /** The field takes other things too, and often a stranger's resource. A project that the run lacks is not checked. */

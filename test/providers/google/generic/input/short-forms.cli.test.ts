@@ -409,7 +409,7 @@ it.each<[string, Input, Input]>([
   ],
   ['compute.disks', { region: 'us-east1', type: 'pd-ssd' }, { type: 'regions/us-east1/diskTypes/pd-ssd' }],
   ['compute.instanceGroups', { instances: ['web'] }, { instances: [`${ZONE}/instances/web`] }],
-  // Google takes these as they are, and releases sent them so.
+  // Google takes these as they are.
   [
     'compute.instances',
     { networkInterfaces: [{ network: 'default' }] },
@@ -417,7 +417,11 @@ it.each<[string, Input, Input]>([
   ],
   ['container.clusters', { network: 'web', subnetwork: 'web' }, { network: 'web', subnetwork: 'web' }],
   ['compute.forwardingRules', { target: 'all-apis', IPAddress: 'web' }, { target: 'all-apis', IPAddress: 'web' }],
-  ['compute.firewalls', { project: 'acme-shop', network: 'web' }, { network: 'global/networks/web' }],
+  [
+    'compute.firewalls',
+    { project: 'acme-shop', network: 'web' },
+    { network: 'projects/acme-shop/global/networks/web' },
+  ],
 ])('the references of %s', async (kind, input, expected) => {
   expect(await desiredOf([ensure(kind, { name: 'a', ...input })])).toMatchObject(expected);
 });
