@@ -45,12 +45,10 @@ export function complete(declaration: Declaration, desired: ValueObject): ValueO
   const reparsed = action?.reparse?.(desired);
   if (reparsed !== undefined) return reparsed.desired;
   const { keys, values } = readLate(declaration, desired);
-  // A string is left as it is, because the digests of released plans have it so. Its kind normalises it.
-  const converted = Object.entries(values).filter(([key]) => typeof desired[key] !== 'string');
   const leftOut = keys.filter((key) => !(key in values));
-  // Other kinds are normalised when they are read again before the write. A grant is not read again.
+  // A grant's kind has the last word, because its URN is made of these values.
   const normalized = declaration.action.isGrant ? resource?.normalize?.(desired) : {};
-  return keys.length === 0 ? desired : { ...omit(desired, leftOut), ...Object.fromEntries(converted), ...normalized };
+  return keys.length === 0 ? desired : { ...omit(desired, leftOut), ...values, ...normalized };
 }
 
 function readLate(declaration: Declaration, desired: ValueObject) {

@@ -40,6 +40,38 @@ it.concurrent.each([
   expect(cloud.writes).toHaveLength(1);
 });
 
+it.concurrent('a late string is normalised as a written one is', async () => {
+  const network = `projects/${PROJECT}/global/networks/main`;
+  const range = { project: PROJECT, name: 'peers', network, addressType: 'INTERNAL', purpose: 'VPC_PEERING' };
+  const link = `https://www.googleapis.com/compute/v1/projects/${PROJECT}/global/networks/{{ steps.topic.resource.labels.team }}`;
+  const input = { network: link, reservedPeeringRanges: ['peers'] };
+  const cloud = await shop(
+    source({ team: 'main' }),
+    google('net', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: false }),
+    google('range', 'compute.addresses.ensure', { ...range, prefixLength: 20 }),
+    google('it', 'servicenetworking.services.connections.ensure', input, {}, { depends_on: ['range'] }),
+  );
+  expect(stepAt(await cloud.applied(), 'it').provider_fact?.desired).toMatchObject({ network });
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+});
+
+it.concurrent("a grant's late resource that Google takes as it is keeps its spelling in the URN", async () => {
+  const resource = '//iam.googleapis.com/projects/-/serviceAccounts/{{ steps.topic.resource.labels.team }}';
+  const email = `@${PROJECT}.iam.gserviceaccount.com`;
+  const cloud = await shop(
+    source({ team: 'worker' }),
+    google('account', 'iam.serviceAccounts.ensure', { project: PROJECT, name: 'worker' }),
+    google(
+      'it',
+      'iam.bindings.ensure',
+      { resource: resource + email, role: 'roles/iam.serviceAccountUser', member: 'group:a@acme.example' },
+      {},
+      { depends_on: ['account'] },
+    ),
+  );
+  expect(stepAt(await cloud.applied(), 'it').urn).toContain('/projects/-/serviceAccounts/worker@');
+});
+
 it.concurrent("a label that leaves a project's late labels is removed", async () => {
   const copy = lab({ labels: '{{ steps.topic.resource.labels }}' });
   const cloud = await shop(source({ team: 'web', tier: 'gold' }), copy);

@@ -71,9 +71,11 @@ export const kind: ResourceDefinition = {
     resource: typeof resource === 'string' ? (splitFullName(resource)?.name ?? resource) : resource,
   }),
   linkSteps: (desired, stepAt) => withOurMember(linkResource(desired, stepAt)),
-  // A name that Google takes as it is stays so, because released logs have it in their URNs.
+  // A result that Google takes as it is keeps its spelling, because facts have that in their URNs.
   normalize: ({ resource }) =>
-    typeof resource === 'string' && resourceProblem(resource) !== null ? { resource: grantedResource(resource) } : {},
+    typeof resource === 'string'
+      ? { resource: resourceProblem(resource) === null ? resource : grantedResource(resource) }
+      : {},
   observe,
 };
 
