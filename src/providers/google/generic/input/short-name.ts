@@ -120,7 +120,8 @@ class NameBuilder {
     const hasAllPieces = this.#naming.ofNames.some(
       ({ pieces }) => pieces.length > 1 && pieces.every((one) => this.#isGiven(one)),
     );
-    return this.#kind.rules.shortForm.wasShort === true && (hasAllPieces || this.#keyOf('parent') !== undefined);
+    const { takesResultAsId = false } = this.#kind.rules.shortForm;
+    return takesResultAsId && (hasAllPieces || this.#keyOf('parent') !== undefined);
   }
 
   /** Whether the name's likely value is a short name, which the key `project` completes. */

@@ -9,7 +9,7 @@ export class RuleBook {
   readonly refinements: readonly Refinement[];
   readonly services: readonly Service[];
   readonly spelledNames: SpelledNames;
-  readonly #shortInReleases: readonly string[];
+  readonly #resultsAsIds: readonly string[];
   readonly #references: ReferenceTable['byKind'];
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
@@ -17,11 +17,11 @@ export class RuleBook {
   constructor(
     refinements: readonly Refinement[],
     services: readonly Service[],
-    shortInReleases: readonly string[] = [],
+    resultsAsIds: readonly string[] = [],
     references: ReferenceTable = { byKind: {}, byFieldName: [] },
   ) {
     this.#references = references.byKind;
-    this.#shortInReleases = shortInReleases;
+    this.#resultsAsIds = resultsAsIds;
     this.refinements = refinements;
     this.services = services;
     this.spelledNames = new SpelledNames(
@@ -52,7 +52,7 @@ export class RuleBook {
       ...(outer.location && { location: outer.location }),
       ...(outer.mayBeZonal && { mayBeZonal: true }),
       ...this.#byKind.get(kind)?.shortForm,
-      ...(this.#shortInReleases.includes(kind) && { wasShort: true }),
+      ...(this.#resultsAsIds.includes(kind) && { takesResultAsId: true }),
     };
   }
 

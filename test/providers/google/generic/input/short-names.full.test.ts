@@ -5,7 +5,7 @@ import { mayOmitName } from '../../../../../src/providers/google/generic/model/c
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { namingOf } from '../../../../../src/providers/google/generic/model/name-templates.ts';
 import { references as table } from '../../../../../src/providers/google/services/references.ts';
-import { shortInReleases } from '../../../../../src/providers/google/services/short-in-releases.ts';
+import { resultsAsIds } from '../../../../../src/providers/google/services/results-as-ids.ts';
 import { serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import { linked, stepOf } from '../../support/steps.ts';
 
@@ -121,7 +121,7 @@ it('the tables of short forms and references name only kinds and fields that exi
   const withForms = RULE_BOOK.refinements.flatMap(({ kind, shortForm }) =>
     Object.keys(shortForm).length > 0 ? kind : [],
   );
-  const wrong = [...new Set([...withForms, ...shortInReleases, ...Object.keys(table.byKind)])].flatMap((name) => {
+  const wrong = [...new Set([...withForms, ...resultsAsIds, ...Object.keys(table.byKind)])].flatMap((name) => {
     const [references, labels] = [table.byKind[name]?.() ?? {}, RULE_BOOK.ofKind(name).shortForm.labels];
     const kind = kindOf(name);
     const inputs = [...ACTIONS.values()].find(({ spec }) => spec.resourceType === name && spec.kind === 'ensure')?.spec

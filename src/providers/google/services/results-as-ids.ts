@@ -1,5 +1,8 @@
-/** The kinds that took a short `name` up to 0.8.0. This list never grows. */
-export const shortInReleases = `
+/**
+ * The kinds that take an unknown `name` for a short one if the input has the other pieces of the full name. The URNs in
+ * logs rest on this reading, so no kind joins or leaves the list.
+ */
+export const resultsAsIds = `
   accesscontextmanager.accessPolicies.accessLevels accesscontextmanager.accessPolicies.servicePerimeters
   artifactregistry.repositories cloudkms.keyRings cloudkms.keyRings.cryptoKeys compute.addresses compute.disks
   compute.firewallPolicies compute.firewallPolicies.associations compute.firewalls compute.forwardingRules
