@@ -46,7 +46,6 @@ export function googleSchema(services: readonly string[], describe?: Describe): 
 /** Many kinds have rules for their deletion, lock, dangers or drift alone. Their fields would multiply the schema's size. */
 function describesFields(rules: Rules): boolean {
   const { naming, input, changes, compare, lists, choices, health, update, fields = {} } = rules;
-  if (input.staysUntyped) return false;
   const keys = Object.keys({ ...naming, ...input, ...changes, ...compare, ...lists, ...choices, ...health, ...update });
   return keys.length > 0 || Object.values(fields).some(({ moved, omitsDefault }) => moved?.explains ?? omitsDefault);
 }

@@ -27,7 +27,6 @@ const cancelledRollout: WaitingRule = ({ rolloutState }, { changing }) => {
 
 export const refinement = [
   refine('osconfig.osPolicyAssignments', {
-    input: { staysUntyped: true },
     health: { waiting: cancelledRollout },
     shortForm: { location: 'zone' },
   }),

@@ -121,7 +121,6 @@ export const refinement = [
       kind: 'redis.clusters',
       path: ['crossClusterReplicationConfig', 'secondaryClusters', 'cluster'],
     }),
-    input: { staysUntyped: true },
     compare: EFFECTIVE_MAINTENANCE,
     requests: {
       additions: { [BACKUPS]: null },

@@ -149,7 +149,7 @@ const workerPool = refine('run.workerPools', {
   order: { revisions: PINNABLE_REVISIONS },
 });
 
-const instance = refine('run.instances', { input: { staysUntyped: true }, copies: copiesObjectsOnce(SOURCE_CODE) });
+const instance = refine('run.instances', { copies: copiesObjectsOnce(SOURCE_CODE) });
 
 // The fields that only services have, those of kinds that take requests, and those of kinds with revisions.
 const OF_SERVICES = ['spec', 'traffic', 'customAudiences'];
