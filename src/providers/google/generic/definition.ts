@@ -164,10 +164,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
         ...(rules.order?.aliases?.(desired) ?? []),
       ],
       // A run may link a step several times.
-      references: onceWeakly((desired) => [
-        ...textsIn(omit(desired, ['name', 'labels'])),
-        ...(rules.order?.references?.(desired) ?? []),
-      ]),
+      references: onceWeakly((desired) => textsIn(omit(desired, ['name', 'labels']))),
       uses: onceWeakly((desired) => [
         ...book.spelledNames.in(omit(desired, ['name', 'labels']), of(desired).collectionName),
         ...referringValues(rules.references, desired).flatMap(

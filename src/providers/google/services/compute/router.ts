@@ -91,9 +91,7 @@ const routerInterface = refine('compute.routers.interfaces', {
   example: { project: 'acme-net', region: 'europe-west1', router: 'egress', name: 'office', ipRange: '169.254.7.1/30' },
   ...partOfRouter('interfaces', 'RouterInterface'),
   lock: WITH_ROUTER,
-  order: {
-    references: (desired) => sibling(desired, 'interfaces', 'redundantInterface'),
-  },
+  order: { uses: (desired) => sibling(desired, 'interfaces', 'redundantInterface') },
 });
 
 const peer = refine('compute.routers.bgpPeers', {
@@ -128,7 +126,7 @@ const peer = refine('compute.routers.bgpPeers', {
   },
   // Google turns IPv6 on by default for a peer with an IPv6 address.
   compare: { keepFalse: ['enableIpv6'] },
-  order: { references: (desired) => sibling(desired, 'interfaces', 'interfaceName') },
+  order: { uses: (desired) => sibling(desired, 'interfaces', 'interfaceName') },
   create: {
     refusal: ({ md5AuthenticationKeyName }) =>
       md5AuthenticationKeyName == null

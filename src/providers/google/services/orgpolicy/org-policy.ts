@@ -38,6 +38,6 @@ export const refinement = refine('orgpolicy.policies', {
   update: { maskPrefix: 'policy.', repeats: ['spec', 'dryRunSpec'] },
   lock: { per: 'parent' },
   permissions: { ...usualPermissions('orgpolicy.policies'), read: ['orgpolicy.policy.get'] },
-  order: { references: (desired) => [textAt(desired, 'name').replace(/.*\/policies\//, 'customConstraints/')] },
+  order: { uses: (desired) => [textAt(desired, 'name').replace(/.*\/policies\//, 'customConstraints/')] },
   dangers: { 'spec.reset': turnsOff, 'spec.rules': LOOSENED_POLICY },
 });

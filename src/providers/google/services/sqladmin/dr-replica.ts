@@ -67,7 +67,7 @@ export const drReplica = refine('sqladmin.instances.drReplicas', {
   changes: { changeable: [REPLICA] },
   // Google returns the replica as `project:instance`.
   compare: { same: { [REPLICA]: (declared, live) => String(live).endsWith(`:${declared}`) } },
-  order: { references: (desired) => replicaIn(desired, textAt(desired, 'name')) },
+  order: { uses: (desired) => replicaIn(desired, textAt(desired, 'name')) },
   lock: { per: 'instances', with: 'instances' },
   permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['cloudsql.instances.get'] },
   // A primary that `destroy` keeps must not lose its disaster recovery.
