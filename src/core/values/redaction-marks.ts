@@ -11,7 +11,7 @@ export function isOtherSecret(value: unknown): boolean {
   return value === OTHER_SECRET;
 }
 
-/** Among the sources of a secret in an older fact: a value that may be a secret result. */
+/** A fact may have this among the sources of a secret: a value that may be a secret result. */
 export const HIDDEN_SOURCE = namedMark('a result');
 
 export function isHiddenSource(value: unknown): boolean {

@@ -25,7 +25,7 @@ export async function zipOf(entries: readonly ZipEntry[]): Promise<readonly Buff
   const files: Buffer[] = [];
   const records: Buffer[] = [];
   let position = 0;
-  for (const entry of inReleasedOrder(entries)) {
+  for (const entry of inArchiveOrder(entries)) {
     const { file, record } = await packAlone(entry);
     record.writeUInt32LE(position, FILE_START_IN_RECORD);
     files.push(file);
@@ -41,8 +41,11 @@ export async function zipOf(entries: readonly ZipEntry[]): Promise<readonly Buff
   return [...files, directory, end];
 }
 
-/** The order of an object's keys, in which a name such as `404` comes first. */
-function inReleasedOrder(entries: readonly ZipEntry[]): readonly ZipEntry[] {
+/**
+ * The order of an object's keys, in which a name such as `404` comes first. The archives that lie in a cloud have this
+ * order, and another checksum would deploy them again.
+ */
+function inArchiveOrder(entries: readonly ZipEntry[]): readonly ZipEntry[] {
   return Object.values(Object.fromEntries(entries.map((entry) => [entry.name, entry])));
 }
 

@@ -99,7 +99,7 @@ export function lateWarnings(value: Value): readonly Diagnostic[] {
 
 /**
  * The list or map that a waiting template gives, if only some of its members need results; else the value itself.
- * A loop needs that. Elsewhere a template waits as a whole, because the digests of stored plans have it so.
+ * A loop needs that. Elsewhere a template waits as a whole, so that its step depends on each step that it names.
  */
 export function outlineOf<T extends Operand | undefined>(value: T): T | Rendered {
   if (value instanceof Secret) return value[MARKS]?.outline?.() ?? value;
@@ -135,7 +135,7 @@ function findOutline(deferral: Deferral): Rendered | undefined {
     const own: Template = { parts: [member], whole: true };
     // A member waits only for the results that it reads itself.
     const read = steps && { ...steps, refs: [], declared: [], outputs: readPaths(own, steps.has, scope) };
-    // The text enters the digests of stored plans, so its wording is frozen.
+    // The number gives each member a fingerprint of its own.
     const ownText = `${text} (member ${count})`;
     return defer({ ...deferral, text: ownText, template: own, warnings: [], ...(read && { steps: read }) });
   };

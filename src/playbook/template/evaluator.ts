@@ -242,7 +242,7 @@ function variable(name: string, path: Path, scope: Scope): Operand {
 
 /**
  * Whether the known entries of a list or map can be used while others are unknown. On its first evaluation a template
- * with other results waits as a whole, because the digests of stored plans have it so.
+ * with other results waits as a whole, so that its step depends on each of their steps.
  */
 function isEntrywise(value: Rendered, scope: Scope): boolean {
   return awaitedBy(value).length > 0 && (scope.isEntrywise === true || loopResultsIn(value).length > 0);

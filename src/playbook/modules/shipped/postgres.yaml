@@ -62,7 +62,7 @@ workload:
   instance: "{{ workload.parent }}/instances/{{ workload.name }}"
   secret_name: "{{ workload.parent }}/secrets/{{ workload.name }}-db-password"
   switches: { "true": "on", "false": "off" } # Cloud SQL takes no other spelling.
-# The optional step loops once or never, as it was released: `enabled` would change its address.
+# The optional step loops once or never: `enabled` would change the address that logs have for it.
 workflow:
   - step: instance
     action: google.sqladmin.instances.ensure
@@ -88,7 +88,7 @@ workflow:
               value: "{{ workload.switches[iter.flag.value | string] | default(iter.flag.value | string) }}"
   - step: secret
     action: google.secretmanager.secrets.ensure
-    create_only: [replication] # It can't change, and the secrets of 0.3.0 are replicated automatically.
+    create_only: [replication] # It can't change, and an existing secret may be replicated automatically.
     input:
       name: "{{ workload.secret_name }}"
       replication: { userManaged: { replicas: [{ location: "{{ workload.region }}" }] } }

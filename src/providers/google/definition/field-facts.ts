@@ -44,8 +44,8 @@ export interface Mover {
   /** For a version: the hint for a step that declares an older one than the one that runs. */
   readonly downgradeHint?: string;
   /**
-   * It moves the field only in such a live resource. Baselines then keep the field, so no digest changes. Without this
-   * member they leave it out.
+   * It moves the field only in such a live resource. Baselines then keep the field. Without this member
+   * they leave it out.
    */
   readonly onlyIn?: (live: JsonObject) => boolean;
   /** Each deployment or automatic upgrade moves it. So `import` leaves it out, and a state's value is not compared. */

@@ -78,8 +78,7 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
 }
 
 /**
- * A delete step without a `guard` may repeat a fact in which an earlier release recorded a folder path as a plain
- * string.
+ * A delete step without a `guard` may repeat a fact that has a folder path as a plain string.
  */
 function withPaths(api: ApiKind, verb: Verb, step: Step): WrittenInput {
   if (verb === 'delete' && step.guard?.requireOrg == null) return step;

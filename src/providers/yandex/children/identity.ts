@@ -67,7 +67,7 @@ export function markerText({ step, spec, nonce }: Marker): string {
   return `infra step=${step} spec=${spec} operation=${nonce}`;
 }
 
-/** The usual entries of a static key. Their version's marker lists none, because released plans have it so. */
+/** The usual entries of a static key. A marker in the cloud that lists no entries stands for these. */
 export const STATIC_KEY_ENTRIES = { id_entry: 'access_key_id', value_entry: 'secret_access_key' };
 const STATIC_KEY_DIGESTS = Object.values(STATIC_KEY_ENTRIES).map(shortDigest);
 

@@ -32,7 +32,7 @@ export const disk = defineKind({
   service: 'compute',
   noun: 'disk',
   plural: 'disks',
-  // Released scripts prune disks, so they get no default protection.
+  // A disk has no default protection.
   data: 'lost',
   roles: { read: 'auditor', prefixes: ['compute'] },
   order: { inventory: 2, import: 5, delete: 2 },

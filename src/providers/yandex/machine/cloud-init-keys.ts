@@ -4,7 +4,7 @@ import { isPublicText, isSecretLeaf } from '../../../core/secrets/secret-keys.ts
 import { dottedPath, eachLeaf } from '../../../core/value-paths.ts';
 import { type Json, listOf } from '../../../core/values/value.ts';
 
-/** Released versions accept these with any content, so they are not searched for secrets. */
+/** These may have any content: they are not searched for secrets. */
 const UNSEARCHED =
   'ssh_pwauth disable_root users package_update package_upgrade packages write_files runcmd final_message'.split(' ');
 

@@ -208,7 +208,7 @@ function asAdopted(target: Compared, actual: JsonObject) {
   return change.kind === 'none' ? { change, recorded } : null;
 }
 
-/** An older fact has no baseline. A plan that was stored then goes by the label alone, and must still apply. */
+/** A fact may lack a baseline. It then does not say what the resource had, so the label alone decides. */
 function hasBaseline({ history }: Compared): boolean {
   return history?.memory?.baseline !== undefined;
 }

@@ -39,9 +39,9 @@ function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort:
     if (project !== undefined) added['parent'] = `projects/${project}`;
   }
   const { placeField } = shortForm;
-  // A bucket's name was always short, and releases let Google choose its location.
-  const isNewlyShort = naming.context === undefined ? isShort : completion.used.size > 0;
-  if (placeField === undefined || placeField in input || verb !== 'ensure' || !isNewlyShort)
+  // A bucket has only a short name. Google chooses its location, unless the step takes a key of place.
+  const needsPlace = naming.context === undefined ? isShort : completion.used.size > 0;
+  if (placeField === undefined || placeField in input || verb !== 'ensure' || !needsPlace)
     return { ...input, ...added };
   const region = placeField === 'region' ? completion.take('region', 'region') : undefined;
   if (region !== undefined) added[placeField] = region;

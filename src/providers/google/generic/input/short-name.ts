@@ -188,7 +188,7 @@ class NameBuilder {
     if (piece.sort !== 'holder') return false;
     const outer = pieces.filter(({ at }) => at < piece.at);
     const isCompute = this.#kind.rules.service.hasNumericIds === true;
-    // Releases took a project and a region around Compute's parents, but never a project alone.
+    // In Compute a project alone is no sign of an id, since the parent may be a link.
     if (outer.length > (isCompute ? 1 : 0) && outer.every((one) => this.#isGiven(one))) return false;
     // Compute's `name` is an id, but linking puts the step's link in its place.
     const path = value.refs.at(-1)?.path ?? '';

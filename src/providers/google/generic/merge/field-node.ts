@@ -163,7 +163,7 @@ export type MergeNote =
   | { readonly kind: 'unreturned'; readonly path: string }
   /** The resource lacks a declared empty value, and no update can set it. */
   | { readonly kind: 'unsendable'; readonly path: string; readonly declared: Json }
-  /** An earlier release has recorded `declared`, and not sent it. The field has `actual`, and `usual` is its default. */
+  /** A fact has `declared`, but no request had it. The field has `actual`, and `usual` is its default. */
   | {
       readonly kind: 'only recorded';
       readonly path: string;

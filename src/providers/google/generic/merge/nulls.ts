@@ -52,7 +52,7 @@ export function mergeNull(input: MergeInput, node: FieldNode, plain: Merged): Me
   const usual = defaultAt(node)?.value ?? null;
   const isZero = hasZeroForDefault(node, node.applied != null && isEmpty(node.applied));
   const isOld = memoryAt(input, node).length === 0 && isAsApplied(input, node, null);
-  // Marks the `null` as one that this release enforces.
+  // A fact without this note has a `null` that may never have been sent.
   const enforced: MergeNote[] = isEmpty(usual) ? [] : [{ kind: 'null', value: { path } }];
   if (!isChanged(plain) && !isZero && !clearsZero(input, node, isOld)) {
     const isDefaultShown = !isAbsent(live, field) && isAtDefault(node);

@@ -32,7 +32,7 @@ interface Pair {
 interface Watch {
   readonly createOnly: readonly string[];
   readonly named: NamedPaths;
-  /** Another release may have recorded a member of a list's elements that this one leaves out. */
+  /** A stored baseline may have a member of a list's elements that a new one leaves out. */
   isWatched(field: Field): boolean;
 }
 

@@ -110,7 +110,7 @@ export const namingOf = onceWeakly((kind: ApiKind): Naming => {
     defaultable: [
       ...new Set([
         ...pieces.filter(fits).map(({ key }) => key),
-        ...Object.values(aliases).flatMap(([released]) => released ?? []),
+        ...Object.values(aliases).flatMap(([first]) => first ?? []),
         ...(isAlwaysLocated && location !== 'global' ? [location] : []),
         ...(hasOtherOwner ? ['parent'] : []),
       ]),

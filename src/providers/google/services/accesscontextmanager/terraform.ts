@@ -18,7 +18,7 @@ export const terraform: TerraformRules = {
       },
     ),
   },
-  // The names of imported steps stay as the releases wrote them.
+  // An imported step is named after this noun.
   nouns: { [`${ACCESS}.servicePerimeters.resources`]: 'perimeter member' },
   parentLists: PARENT_LISTS,
   writtenTypes: ELEMENT_TYPES,

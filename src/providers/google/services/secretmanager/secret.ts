@@ -51,8 +51,8 @@ export const refinement = refine('secretmanager.secrets', {
 });
 
 /**
- * Whether the step has only begun to name a region for new secrets, as infra/postgres did after 0.3.0. That says nothing
- * new about a secret that is replicated automatically.
+ * Whether the step has only begun to name a region for new secrets, as in infra/postgres, whose fact may lack one. That
+ * says nothing new about a secret that is replicated automatically.
  */
 function staysAutomatic({ desired, recorded }: Target, live: JsonObject): boolean {
   const declared = displayObject(desired);
