@@ -199,18 +199,13 @@ function asAdopted(target: Compared, actual: JsonObject) {
   const { declaration, desired } = target;
   const recorded = objectOf(target.recorded);
   const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
-  if (!isOutdated || !hasBaseline(target) || target.history?.memory?.unconfirmed !== undefined) return null;
+  if (!isOutdated || target.history === undefined || target.history.memory?.unconfirmed !== undefined) return null;
   const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
   // A step that declares an empty string, such as a description, may have no such field.
   const blanks = Object.keys(recorded).filter((key) => recorded[key] === '' && !(key in desired));
   if (!jsonEquals(relabelled, omit(recorded, blanks))) return null;
   const change = changeOfFields({ declaration, desired: relabelled }, actual);
   return change.kind === 'none' ? { change, recorded } : null;
-}
-
-/** A fact may lack a baseline. It then does not say what the resource had, so the label alone decides. */
-function hasBaseline({ history }: Compared): boolean {
-  return history?.memory?.baseline !== undefined;
 }
 
 /** For the baseline: the fields that a step can set, the other settings, other people's labels, and `metadata`. */
@@ -397,7 +392,7 @@ function hiddenState(live: Live, target: Compared, own: OwnComparison | undefine
   const applied = objectOf(recorded);
   const isAsApplied =
     specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
-  const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
+  const trustsLog = options['allow_restart'] === true || target.isPlanned || target.history !== undefined;
   if (matches(shown) || (isAsApplied && (trustsLog || own?.trustsLog))) return 'same';
   return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
 }

@@ -8,10 +8,13 @@ import {
   unrecordedValues,
   withoutAccepting,
 } from '../../../../src/core/changes/baseline.ts';
+import type { Declaration } from '../../../../src/core/steps/action-spec.ts';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
 import { migrateFact } from '../../../../src/eventlog/migrations/migrate.ts';
+import { kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
-import { undeclaredOf } from '../../../../src/providers/yandex/read/compare.ts';
+import { liveOf } from '../../../../src/providers/yandex/define-kind.ts';
+import { compare, undeclaredOf } from '../../../../src/providers/yandex/read/compare.ts';
 import { factOf } from '../../../eventlog/support/facts.ts';
 
 const kind = 'postgresql_cluster';
@@ -103,4 +106,15 @@ test('a 0 in place of a default is a change, and its undo brings the default bac
   const changes = changesSince(baseline, now, ofGroup);
   expect(changes).toMatchObject([{ path: 'deploy_policy.max_expansion', verdict: 'drift' }, { verdict: 'drift' }]);
   expect(undoOfChanges(baseline, now, changes, []).undone).toMatchObject([{ sets: { value: usual } }]);
+});
+
+test('an adoption whose fact has no baseline needs no update of the label infra-spec', () => {
+  const labels = { 'infra-spec': 'a'.repeat(40) };
+  const fields = { name: 'data', size_gib: 30 };
+  const live = liveOf('disk', { id: 'fhm1', folder_id: 'b1gshop', name: 'data', labels }, { fields });
+  const desired = { ...fields, labels: { 'infra-spec': 'b'.repeat(40) } };
+  const declaration = { desired, fields: kindOf('disk').fieldRules, options: { dependencies: {} } };
+  const target = { declaration: declaration as unknown as Declaration, desired, interrupted: null };
+  const history = { memory: undefined, isOurs: true, prunes: false };
+  expect(compare(live, { ...target, recorded: { ...fields, labels }, history }).change.diff).toEqual({});
 });
