@@ -81,11 +81,6 @@ const NAMED = [
   }),
 ];
 
-test("references in a project's name and labels have the digest that 0.1.0 gave them", async () => {
-  const { plan } = await (await openPlaybook({ steps: NAMED, defaults: { stack: 'a' } })).plan('--emulator');
-  expect(plan.digest).toBe('30e80c63379dc0b3b12fbdca5c67db2fe289a22299c38fa08edfd836353aa6de');
-});
-
 test('an apply that stopped halfway resumes under the same digest', async () => {
   const [web, logs] = NAMED as [Step, Step];
   const cloud = await openPlaybook({

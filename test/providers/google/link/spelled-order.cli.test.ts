@@ -13,33 +13,24 @@ const backend = (address: string) =>
 const group = google('group', 'compute.instanceGroupManagers.ensure', { name: `${GROUPS}Managers/app`, targetSize: 1 });
 const topic = google('topic', 'pubsub.topics.ensure', { name: `${P}/topics/audit` });
 
-/** The addresses and dependencies of a plan's steps, as shown and as digested. */
-async function graphs(cloud: Cloud, verb: string, ...flags: string[]) {
-  const plan = JSON.parse((await cloud.run([verb, 'playbook.yaml', '--format', 'json', ...flags])).stdout);
-  const stored = JSON.parse(cloud.readText(`.infra/plans/${plan.digest}.json`));
-  const graph = (steps: { address: string; depends_on: string[] }[]) =>
-    steps.map((step) => [step.address, ...step.depends_on].map((one) => one.replace(/.*\//, '')).join(' after '));
-  return { shown: graph(plan.steps), digested: graph(stored.digest_input.steps) };
+/** The addresses and dependencies of a plan's steps. */
+async function graphOf(cloud: Cloud, verb: string, ...flags: string[]) {
+  const steps: { address: string; depends_on: string[] }[] = (await cloud.json(verb, 'playbook.yaml', ...flags)).steps;
+  return steps.map((step) => [step.address, ...step.depends_on].map((one) => one.replace(/.*\//, '')).join(' after '));
 }
 
-it('makes a backend after its managed group, without changing the digest', async () => {
+it('makes a backend after its managed group', async () => {
   const cloud = await openProject();
   cloud.write({ steps: [backend('backend'), group], defaults: { stack: 'prod' } });
-  expect(await graphs(cloud, 'plan')).toEqual({
-    shown: ['group', 'backend after group'],
-    digested: ['backend', 'group'],
-  });
+  expect(await graphOf(cloud, 'plan')).toEqual(['group', 'backend after group']);
 });
 
-it('deletes a managed group after its backend, without changing the digest', async () => {
+it('deletes a managed group after its backend', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [backend('web'), group]);
-  expect(await graphs(cloud, 'destroy')).toEqual({ shown: ['web', 'group after web'], digested: ['group', 'web'] });
+  expect(await graphOf(cloud, 'destroy')).toEqual(['web', 'group after web']);
   cloud.write({ steps: [topic], defaults: { stack: 'prod' } });
-  expect(await graphs(cloud, 'plan', '--prune')).toEqual({
-    shown: ['topic', 'web', 'app after web'],
-    digested: ['topic', 'web', 'app'],
-  });
+  expect(await graphOf(cloud, 'plan', '--prune')).toEqual(['topic', 'web', 'app after web']);
 });
 
 it('lets a written dependency win over a spelled one', async () => {

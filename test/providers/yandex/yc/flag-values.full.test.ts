@@ -61,7 +61,7 @@ test('properties come back whole, and with no further property', async () => {
   await fc.assert(fc.property(value, fc.array(value, { maxLength: 2 }), comesBack), RUNS);
 });
 
-test("a value without signs of yc's syntax is not quoted, as in the plans of earlier releases", () => {
+test("a value without signs of yc's syntax is not quoted", () => {
   expect(listArgument(['--port', '', "it's [1]"])).toBe("--port,,it's [1]");
   expect(mapArgument(Object.entries({ A: 'x=y', A1: '{a b}' }))).toBe('A1={a b},A=x=y');
 });
