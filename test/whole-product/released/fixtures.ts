@@ -39,7 +39,7 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   '0.11.0/zoned': { settled: stacks('yc') },
   '0.12.0/priced': { settled: stacks('yc') },
   '0.13.0/embedded': { settled: stacks('app') },
-  '0.13.0/freed': { settled: stacks('listed lapsed yc') },
+  '0.13.0/freed': { settled: stacks('listed yc') },
   '0.14.0/newer': { settled: stacks('yc'), drifted: stacks('app') },
   '0.15.0/accepted': {},
   '0.15.0/passwords': { settled: ['shop.yaml'] },

@@ -25,6 +25,14 @@ test('a database is protected, although its fact does not say so', async () => {
   expect(databases).toMatchObject([{ protected: true }, { protected: true }]);
 });
 
+test('a protection whose `protect: false` has left its step is pending, and its apply sends nothing', async () => {
+  const { run, carryOut } = await openLeft('0.13.0/freed');
+  const line = 'plan --stack lapsed --detailed-exitcode';
+  expect([(await run(line)).code, (await run('drift --stack lapsed')).code]).toEqual([2, 0]);
+  expect(await carryOut('plan --stack lapsed')).toMatchObject({ code: 0, writes: [] });
+  expect((await run(line)).code).toBe(0);
+});
+
 test('a stack that is planned alone reads the published outputs, until newer ones follow', async () => {
   const { run, carryOut } = await openLeft('0.6.0/joined');
   const planApp = () => run('plan --stack app --detailed-exitcode');
