@@ -413,14 +413,15 @@ test('a short name may end in a filtered result', async () => {
   });
 });
 
-test.each([
-  [`${PROJECT}/regions/europe-west1/routers/edge`, 'global/networks/main'],
-  ['edge', `${PROJECT}/global/networks/main`],
-])('a router named %s sends its short network as the releases did', async (name, network) => {
-  const cloud = await openProject();
-  cloud.declare([ensure('edge', 'compute.routers', { name, network: 'main' })], KEYS);
-  expect((await cloud.plan()).plan.steps[0]).toMatchObject({ desired: { network } });
-});
+test.each([`${PROJECT}/regions/europe-west1/routers/edge`, 'edge'])(
+  'a router named %s sends its network in full',
+  async (name) => {
+    const network = `${PROJECT}/global/networks/main`;
+    const cloud = await openProject();
+    cloud.declare([ensure('edge', 'compute.routers', { name, network: 'main' })], KEYS);
+    expect((await cloud.plan()).plan.steps[0]).toMatchObject({ desired: { network } });
+  },
+);
 
 describe('a resource in another region', () => {
   const abroad = { ...subnet('main', { region: 'us-east1', ipCidrRange: '10.1.0.0/24' }), step: 'abroad' };
@@ -454,14 +455,4 @@ test.each([
     warningsOf(cloud, [VPC, subnet('main'), ensure('inner', kind, { ...input, ...place })]);
   expect(await warningsWith({})).toEqual(one('only in a region, and this one is global'));
   expect(await warningsWith({ region: KEYS.region })).toEqual([]);
-});
-
-test("an endpoint group with a full name may borrow a namesake's id, as in the releases", async () => {
-  const cloud = await openProject();
-  const theirs = ensure('theirs', 'compute.networks', { name: `${FOREIGN_PROJECT}/global/networks/main` });
-  const name = `${PROJECT}/zones/${KEYS.zone}/networkEndpointGroups/web`;
-  const network = '{{ steps.theirs.resource.name }}';
-  expect(
-    await warningsOf(cloud, [VPC, theirs, ensure('neg', 'compute.networkEndpointGroups', { name, network })]),
-  ).toEqual([]);
 });
