@@ -1,4 +1,5 @@
-// A row without `infra_format` has format 1. A row of any higher format begins with that key and then `infra`:
+// A log's first row states its format as `infra_format`, and a row without that key has format 1. Each row of a higher
+// format begins with the key and then `infra`:
 //   {"infra_format":2,"infra":"1.4.0",...
 // The readers' shortcuts expect `global_sequence` first, so none of them passes over such a row.
 
@@ -7,7 +8,7 @@ import type { Line } from './lines.ts';
 import { integerOf, isLosslessObject, type LosslessJson, sequenceIn, sequenceOf } from './lossless-json.ts';
 
 /** The format that this release reads and writes. Raise `CHECKPOINT_FORMAT` with it, or a checkpoint hides the rows. */
-const FORMAT = 1;
+export const FORMAT = 1;
 
 const VERSION = /^\d+\.\d+\.\d+[\w.+-]{0,64}$/;
 const START = /^\{"infra_format":(\d+),"infra":"([^"]*)"/;

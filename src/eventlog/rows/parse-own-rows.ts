@@ -258,7 +258,7 @@ const CAPTURED = '"([ !#-\\[\\]-~]*)"';
 const EXECUTION_ID = `(?:[1-8]${'\\d'.repeat(15)}|\\d{1,15})`;
 const OWN_FACT = new RegExp(
   `^\\{"global_sequence":(\\d{1,15}),"type":"provider\\.fact","recorded_at":${CAPTURED},"execution_id":${EXECUTION_ID},` +
-    `"actor":\\{"user":${TEXT},"host":${TEXT}\\},"infra":${TEXT},"target":${CAPTURED},` +
+    `"actor":\\{"user":${TEXT},"host":${TEXT}\\},"infra":${TEXT},"target":${CAPTURED},(?:"infra_format":1,)?` +
     `"provider_fact":\\{"urn":${CAPTURED},"provider":${TEXT},"service":${TEXT},"resource_type":${TEXT},` +
     // An adoption keeps a part of the fact before it, so neither may be skipped.
     '"verb":"ensure","outcome":"(?:changed|noop)",' +

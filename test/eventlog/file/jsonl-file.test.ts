@@ -42,6 +42,7 @@ test('rows have their keys in the specified order, and are chained and hashed ov
     'actor',
     'infra',
     'target',
+    'infra_format',
     'provider_fact',
     'prev',
     'hash',

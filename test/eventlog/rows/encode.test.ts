@@ -39,3 +39,9 @@ test('an execution id is written as a number with every digit, and must be an in
   );
   expect(() => rowText(factRow('a', { execution_id: '1,"a":2' }))).toThrow('an execution id is an integer');
 });
+
+test("a log's first row states the format of its rows", () => {
+  const formatOf = (sequence: number) =>
+    JSON.parse(encodeRow(context(), factRow('a'), { ...PLACE, sequence }).line).infra_format;
+  expect([1, 2].map(formatOf)).toEqual([1, undefined]);
+});
