@@ -1,7 +1,7 @@
 // See time-limits.ts. This part is CommonJS, so that a child process can preload it.
 const { existsSync } = require('node:fs');
 
-/** Returns a function that brings back the real `setTimeout`. */
+/** Returns a function that brings back the real timers. */
 function deferTimers(ms, isReady) {
   const real = globalThis.setTimeout;
   let count = 0;
@@ -16,8 +16,16 @@ function deferTimers(ms, isReady) {
     }, ms);
     return timer;
   };
+  const realSignal = AbortSignal.timeout;
+  AbortSignal.timeout = (delay) => {
+    if (delay !== ms) return realSignal(delay);
+    const limit = new AbortController();
+    setTimeout(() => limit.abort(new DOMException('The time is up.', 'TimeoutError')), ms).unref();
+    return limit.signal;
+  };
   return () => {
     globalThis.setTimeout = real;
+    AbortSignal.timeout = realSignal;
   };
 }
 
