@@ -159,7 +159,7 @@ export const postgresqlCluster = defineKind({
   requests: { isSlow: true },
   create: {
     // The API's description and the how-to both require a user and a database. The declared ones have steps of their own.
-    builtInFlags: [
+    flags: () => [
       ...['--user', `name=${INITIAL},generate-password=true,conn-limit=10`],
       ...['--database', `name=${INITIAL},owner=${INITIAL}`],
     ],

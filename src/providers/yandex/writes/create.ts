@@ -62,10 +62,7 @@ export async function createOnce(write: YcWrite, paths: CreateExtras['paths'] = 
   }
   if (write.isResumed) throw write.uncertain('its operation has ended, but a read does not show the resource.');
   const labels = { ...ownershipLabels(owner), [SPEC_LABEL]: specOf(desired), [NONCE_LABEL]: nonce };
-  const words = [
-    ...createWords(definition, displayObject(desired), { labels, publicAddress, paths }),
-    ...(definition.create.builtInFlags ?? []),
-  ];
+  const words = createWords(definition, displayObject(desired), { labels, publicAddress, paths });
   const live = definition.answersWithResource
     ? await write.sendForResource(words, 'a create')
     : await sendAndRead(write, words, find);
