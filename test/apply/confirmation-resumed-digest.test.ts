@@ -22,7 +22,8 @@ function verdict(changes: JsonObject, begun = ['a'], reviewed: JsonObject = REVI
   const digestInput = { ...reviewed, ...changes };
   const request: unknown = {
     confirm: digestOf(reviewed),
-    reviewed: { digestInput: reviewed },
+    reviewed: { digestInput: reviewed, plan: { steps: [] } },
+    settings: { version: '1.2.3' },
     options: DEFAULT_OPTIONS,
   };
   const now: unknown = { plan: { digest: digestOf(digestInput), undeclared: [] }, digestInput, steps: new Map() };

@@ -220,20 +220,20 @@ it("hides and clears the old value in Cloud Run's first API version too", async 
   expect(next).toEqual(spec(moved));
 });
 
-it('applies a stored plan of 0.3.0, whose digest covers a value that is hidden today', async () => {
+it("refuses another release's stored plan without showing a value that it has in clear", async () => {
   const watched = await openWatched();
-  const { cloud, run, plan, write, expectClean } = watched;
+  const { cloud, run, plan, write } = watched;
   await byOthers(watched, service({ THEIRS: CANARY }));
   write([service({ MODE: 'fast' })]);
   const { digest } = await plan();
   const older = JSON.parse(cloud.readText(`.infra/plans/${digest}.json`).replaceAll(REDACTED, CANARY));
+  older.infra = undefined;
   older.plan.digest = digestOf(older.digest_input);
   expect(older.plan.digest).not.toBe(digest);
   cloud.writeText(`.infra/plans/${older.plan.digest}.json`, JSON.stringify(older));
   const ended = await run('apply', 'playbook.yaml', '--confirm', older.plan.digest);
-  expectExit(ended, 0);
+  expectExit(ended, 5);
   expect(ended.text).not.toContain(CANARY);
-  await expectClean();
 });
 
 const BODY = Buffer.from(`{"key":"${CANARY}"}`).toString('base64');

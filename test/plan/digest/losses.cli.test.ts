@@ -124,3 +124,16 @@ test('a plan names the roles that a replaced Google account has in its project',
   const lost = diagnostics.filter(({ code }) => code === 'GRANTS_LOST');
   expect(lost.map(({ detail }) => detail.match(/roles\/[\w.]+/g))).toEqual([['roles/storage.admin']]);
 });
+
+test('a protection that an apply would return moves the digest', async () => {
+  const cloud = await google();
+  const draft = googleDraft(cloud);
+  const reviewed = await cloud.digestOf('apply playbook.yaml');
+  write(cloud, {
+    ...draft,
+    steps: { ...draft.steps, same: { ...draft.steps['same'], input: { name: 'same' }, protect: false } },
+  });
+  await cloud.applied();
+  write(cloud, draft);
+  expect(await cloud.digestOf('apply playbook.yaml')).not.toBe(reviewed);
+});

@@ -11,8 +11,8 @@ const CHANGE: PlannedOutput = {
 const digested = (fields: Partial<PlannedOutput> | null) =>
   digestedOutputs(fields === null ? [] : [{ ...CHANGE, ...fields }]) as DigestInput;
 
-test("only a change that another stack needs is in the digest, and never a secret's expression", () => {
-  expect([digested(null), digested({ needed_by: [] })]).toEqual([{}, {}]);
+test("each change is in the digest, also if no stack needs it any more, but never a secret's expression", () => {
+  expect([digested(null), digested({ needed_by: [] })]).toEqual([{}, digested({})]);
   expect(digested({}).outputs).toMatchObject([{ address: 'base:outputs.team', after: 'red', expression: 'red' }]);
   expect(digested({ secret: true }).outputs).toMatchObject([{ expression: null }]);
 });

@@ -43,6 +43,8 @@ test('an edit that no stack reads has a constant digest, and neither job signs i
 
     Nothing to do: no stack of <code>prod</code> is changed.
 
+    Planned by infra \`0.0.0-source\`.
+
     Merging commit \`HEAD\` applies the digest \`2b6a58c8106aed527551ed6600b5f09e23c5db7fb2eeee1e9d65be16262aa287\`."
   `);
   expect(await ci(`apply ${words}`, forge.merge(pull), env)).toEqual(ended(0, 'Nothing to do'));
