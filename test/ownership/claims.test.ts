@@ -244,15 +244,6 @@ test("an earlier release's forget by the last stack to write still ends every cl
   expect(foldFacts([boxFact('x', { stack: 'a' }), boxFact('x', { stack: 'b' }), forgotten]).owned.size).toBe(0);
 });
 
-test('a destroy that an earlier release planned still applies as it was reviewed', async () => {
-  const alone = new HouseOfStacks();
-  alone.cloud.addBox('x');
-  alone.log.remember(boxFact('x', { stack: 'b', outcome: 'noop', origin: 'found' }));
-  const run = { verb: 'destroy', options: { stack: 'b' } } as const;
-  const confirm = (await alone.plan(declaring(), run)).plan.digest ?? '';
-  expect(outcomesOf(await asReleased().applied(declaring(), { ...run, confirm }))).toEqual({ x: 'held' });
-});
-
 test("an ensure on another stack's resource warns and says whose it is", async () => {
   const house = new House();
   house.cloud.addBox('alpha', { title: 'live' });

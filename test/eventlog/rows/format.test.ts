@@ -25,7 +25,7 @@ async function logFile() {
   return { path, log, text: () => readFileSync(path, 'utf8') };
 }
 
-test('a row of this release names no format', () => {
+test("a row after a log's first one names no format", () => {
   expect(FACT).not.toHaveProperty('infra_format');
 });
 
