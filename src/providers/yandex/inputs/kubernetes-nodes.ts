@@ -15,6 +15,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { choiceField, type InputPath, mapField, problem, type Reading, scalar, textField } from '../../kit/inputs.ts';
+import { added } from '../define-kind.ts';
 import type { Field, WatchedSettings, Words } from '../kind-types.ts';
 import { listArgument, pairsArgument } from '../yc/flag-values.ts';
 import { freeText, listOf, word } from '../yc/response-schemas.ts';
@@ -76,7 +77,7 @@ function keyFlags({ ssh_username: user, ssh_public_key: key }: JsonObject): Word
   return ['--metadata', pairsArgument([['ssh-keys', `${user}:${key}`]])];
 }
 
-export const NODE_FIELDS: readonly Field[] = [
+const FIELDS: readonly Field[] = [
   {
     input: mapField('node_labels', readNodeLabels),
     change: 'in place',
@@ -102,6 +103,8 @@ export const NODE_FIELDS: readonly Field[] = [
     updateFlag: () => [],
   },
 ];
+
+export const NODE_FIELDS = FIELDS.map(added);
 
 /** `update` would replace all metadata, and has no documented way to remove the last label. */
 export function nodeCommands(start: Words, { id, desired, changed, actual }: Update): readonly Words[] {

@@ -81,6 +81,7 @@ export function maintenancePolicy(...switches: readonly string[]): Field {
   return {
     input: objectField('maintenance_policy', members, (given) => accepted({ ...usual, ...given })),
     change: 'in place',
+    onlyIfSet: true,
     usual,
     isOnUnlessSet: true,
     flag: (_, values) => {
@@ -143,6 +144,7 @@ export const DEPLOY_POLICY: Field = {
     },
   ),
   change: 'in place',
+  onlyIfSet: true,
   usual: USUAL_DEPLOY,
   // yc takes these two only together.
   flag: (_, values) => {
@@ -156,6 +158,7 @@ export const deployPolicyRow = z.object({ max_expansion: zero, max_unavailable: 
 export const CONTAINER_RUNTIME: Field = {
   input: choiceField('container_runtime', ['containerd', 'docker']),
   change: 'in place',
+  onlyIfSet: true,
   usual: 'containerd',
   flag: '--container-runtime',
 };
@@ -188,6 +191,7 @@ export const MASTER_LOGGING: Field = {
     readLogging,
   ),
   change: 'in place',
+  onlyIfSet: true,
   usual: NO_LOGGING,
   asDeclared: withOwnFolder,
   flag: (_, desired) => loggingFlags(desired),

@@ -66,6 +66,7 @@ export function whileOff(path: InputPath, key: string, why: string): Reading {
 /** It is compared whole: a member that is left out has its default. */
 export const LOG_OPTIONS = {
   input: objectField('log_options', [booleanField('disabled'), ...DESTINATIONS, levelField('min_level')], readOptions),
+  onlyIfSet: true,
   usual: {},
   isResetIfDropped: true,
   asDeclared: withOwnFolder,

@@ -10,6 +10,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
+import { added } from '../define-kind.ts';
 import type { Field } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { repeated } from '../yc/flag-values.ts';
@@ -18,13 +19,13 @@ import { zoneRule } from './formats.ts';
 
 const LOCATION = itemNaming('locations', 'subnet', [textField('zone_id', { required: true, rule: zoneRule })]);
 
-export const LOCATIONS: Field = {
+export const LOCATIONS: Field = added({
   input: setField(LOCATION, { min: 1, max: 16 }),
   change: 'replace',
   isListOf: 'subnet_id',
   flag: (_, desired) => repeated('--location', inZoneOrder(desired), ({ zone_id: zone }) => `zone=${zone}`),
   asDeclared: (live, declared) => paired(live, listOf(declared).map(objectOf)),
-};
+});
 
 /** Unlike the list's own order, this one is the same before and after the subnets have ids. */
 function inZoneOrder(values: JsonObject): readonly JsonObject[] {

@@ -3,6 +3,7 @@
 import * as z from 'zod/mini';
 import { type JsonObject, mapAt, objectOf } from '../../../core/values/value.ts';
 import { accepted, booleanField, choiceField, numberField, objectField, rejected } from '../../kit/inputs.ts';
+import { added } from '../define-kind.ts';
 import type { Field } from '../kind-types.ts';
 import { properties } from '../yc/flag-values.ts';
 import { bool, int, word } from '../yc/response-schemas.ts';
@@ -44,7 +45,7 @@ const DIAGNOSTICS = objectField(
   (given) => accepted({ enabled: true, ...given }),
 );
 
-export const SERVICE_FIELDS: readonly Field[] = [
+const FIELDS: readonly Field[] = [
   ...ACCESS_KEYS.map((key) => switchField(key, `--${key.replace('_', '-')}`)),
   {
     input: clockField('backup_window_start'),
@@ -87,6 +88,8 @@ export const SERVICE_FIELDS: readonly Field[] = [
     updateFlag: (isOn) => [`--connection-pool-discard=${isOn}`],
   },
 ];
+
+export const SERVICE_FIELDS = FIELDS.map(added);
 
 export const serviceConfigRow = {
   access: z.optional(

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { advice, onRealCloud } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { protects } from '../../kit/dangers.ts';
-import { DESCRIPTION, defineKind, protectionObstacle, unspecified, ZONE } from '../define-kind.ts';
+import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../define-kind.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { vpcName } from '../inputs/names.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
@@ -31,7 +31,7 @@ export const address = defineKind({
   fields: [
     { ...ZONE, flag: (zone) => ['--external-ipv4', `zone=${zone}`] },
     { ...DELETION_PROTECTION, updateFlag: (isOn) => [`--deletion-protection=${isOn}`] },
-    unspecified(DESCRIPTION),
+    added(DESCRIPTION),
   ],
   naming: { rule: vpcName },
   results: { stable: { public_addresses: [] }, examples: ({ ip }) => ({ public_addresses: [ip] }) },

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { isUnknown, type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { booleanField, choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
-import { DESCRIPTION, defineKind, unspecified, ZONE } from '../define-kind.ts';
+import { added, DESCRIPTION, defineKind, ZONE } from '../define-kind.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { PUBLIC_IMAGES } from '../inputs/images.ts';
 import { computeName } from '../inputs/names.ts';
@@ -48,10 +48,10 @@ export const disk = defineKind({
     { input: textField('image_family', { rule: slugRule }), change: 'create only', flag: familyFlags },
     { input: textField('image_folder_id', { rule: slugRule }), change: 'create only' },
     // A blank disk must be declared as such, so that a forgotten image is an error.
-    unspecified({ input: booleanField('blank'), change: 'replace' }),
-    unspecified(DESCRIPTION),
-    unspecified({ input: textField('snapshot_id', { rule: idRule }), change: 'replace', flag: '--source-snapshot-id' }),
-    unspecified({
+    added({ input: booleanField('blank'), change: 'replace' }),
+    added(DESCRIPTION),
+    added({ input: textField('snapshot_id', { rule: idRule }), change: 'replace', flag: '--source-snapshot-id' }),
+    added({
       input: numberField('block_size_kib', { min: USUAL_BLOCK, max: 128 }),
       change: 'replace',
       usual: USUAL_BLOCK,

@@ -15,16 +15,7 @@ import { type DangerRule, externalAddress, opensWith, restricts } from '../../ki
 import { asStatic, booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import {
-  DESCRIPTION,
-  defineKind,
-  dependency,
-  idList,
-  liveReferences,
-  reference,
-  unspecified,
-  ZONE,
-} from '../define-kind.ts';
+import { added, DESCRIPTION, defineKind, dependency, idList, liveReferences, reference, ZONE } from '../define-kind.ts';
 import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { itemNaming, objectsAt, setField, sorted, switchField, without } from '../inputs/fields.ts';
 import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
@@ -162,6 +153,7 @@ export const instance = defineKind({
       input: textField('hostname', { rule: hostnameRule, normalize: withoutDomain }),
       change: 'replace',
       flag: '--hostname',
+      onlyIfSet: true,
     },
     {
       input: choiceField('platform_id', MACHINE_PLATFORM_IDS),
@@ -188,9 +180,9 @@ export const instance = defineKind({
     },
     reference('subnet', subnet, 'stop', { required: true }),
     reference('security_group', securityGroup, 'in place'),
-    unspecified(idList('security_group', 'in place', 0)),
+    added(idList('security_group', 'in place', 0)),
     dependency('address', address, 'public address', { required: false }),
-    { input: booleanField('nat'), change: 'public address' },
+    { input: booleanField('nat'), change: 'public address', onlyIfSet: true },
     { input: textField('ssh_username', { rule: usernameRule }), change: 'create only' },
     { input: textField('ssh_public_key', SSH_KEY), change: 'create only' },
     { input: listField(textField('ssh_public_keys', SSH_KEY), { min: 1, max: 50 }), change: 'create only' },
@@ -200,11 +192,11 @@ export const instance = defineKind({
       change: 'create only',
       pinsFile: true,
     },
-    unspecified(DESCRIPTION),
-    unspecified(reference('service_account', serviceAccount, 'in place', { flag: '--service-account-id' })),
-    unspecified({ ...switchField('preemptible', '--preemptible'), change: 'restart' }),
-    unspecified({ input: textField('ipv4_address', { rule: ipv4Rule }), change: 'interface' }),
-    unspecified({
+    added(DESCRIPTION),
+    added(reference('service_account', serviceAccount, 'in place', { flag: '--service-account-id' })),
+    added({ ...switchField('preemptible', '--preemptible'), change: 'restart' }),
+    added({ input: textField('ipv4_address', { rule: ipv4Rule }), change: 'interface' }),
+    added({
       input: setField(SECONDARY_DISK, { min: 0, max: 15 }),
       change: 'in place',
       isSetAfterCreate: attachesLater,
@@ -214,10 +206,10 @@ export const instance = defineKind({
         ),
       updateFlag: () => [],
     }),
-    unspecified({ input: numberField('gpus', { min: 0, max: 8 }), change: 'restart', flag: '--gpus', usual: 0 }),
-    unspecified({ input: booleanField('os_login'), change: 'in place' }),
-    unspecified({ input: booleanField('serial_port'), change: 'in place' }),
-    unspecified({
+    added({ input: numberField('gpus', { min: 0, max: 8 }), change: 'restart', flag: '--gpus', usual: 0 }),
+    added({ input: booleanField('os_login'), change: 'in place' }),
+    added({ input: booleanField('serial_port'), change: 'in place' }),
+    added({
       input: metadataOptionsField,
       change: 'in place',
       comparesDeclaredKeys: true,
@@ -225,12 +217,12 @@ export const instance = defineKind({
       updateFlag: (_, _changed, { desired, otherSettings }) => optionUpdateFlags(desired, otherSettings),
     }),
     { input: textField('docker_compose_file', { isStatic: true, rule: pathRule }), change: null },
-    unspecified({
+    added({
       input: textField('docker_compose_sha256', { isStatic: true, rule: digestRule }),
       change: 'in place',
       pinsFile: true,
     }),
-    unspecified({ input: asStatic(variablesField), change: 'in files', secretHint: PASS_SECRET_ID }),
+    added({ input: asStatic(variablesField), change: 'in files', secretHint: PASS_SECRET_ID }),
     { input: asStatic(booleanField('allow_restart')), change: null },
   ],
   peers: { list: 'secondary_disks', input: 'disk_dependency', field: 'disk_id', kind: disk },

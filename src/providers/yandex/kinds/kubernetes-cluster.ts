@@ -5,7 +5,7 @@ import { type Json, type JsonObject, textAt, type ValueObject } from '../../../c
 import { runsAs } from '../../kit/access-widening.ts';
 import { externalAddress, protects, restricts } from '../../kit/dangers.ts';
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
-import { DESCRIPTION, defineKind, liveReferences, reference, references } from '../define-kind.ts';
+import { added, DESCRIPTION, defineKind, liveReferences, reference, references } from '../define-kind.ts';
 import { itemNaming, KUBERNETES_VERSION, objectsAt, setField, sorted, switchField } from '../inputs/fields.ts';
 import { ipv4Network, privateCidrRule, zoneRule } from '../inputs/formats.ts';
 import {
@@ -114,17 +114,17 @@ export const kubernetesCluster = defineKind({
     },
     maintenancePolicy('auto_upgrade'),
     MASTER_LOGGING,
-    {
+    added({
       input: numberField('node_ipv4_cidr_mask_size', { min: 24, max: 28 }),
       change: 'replace',
       usual: USUAL_MASK,
       flag: '--node-ipv4-mask-size',
-    },
-    {
+    }),
+    added({
       input: choiceField('network_policy_provider', ['calico', 'cilium'], { normalize: (name) => name.toLowerCase() }),
       change: 'replace',
       flag: (provider) => [provider === 'cilium' ? '--cilium' : '--enable-network-policy'],
-    },
+    }),
   ],
   effects: [
     {

@@ -5,7 +5,7 @@ import type { InputFile } from '../../../core/steps/local-files.ts';
 import { listAt, sha256Hex, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { runsAs } from '../../kit/access-widening.ts';
 import { archiveField, problem, textField } from '../../kit/inputs.ts';
-import { defineKind, descriptionUpTo } from '../define-kind.ts';
+import { added, defineKind, descriptionUpTo } from '../define-kind.ts';
 import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { fileField, fileFlag, setField, sorted } from '../inputs/fields.ts';
 import { digestRule, domainRule, lineRule, matches, wordRule } from '../inputs/formats.ts';
@@ -80,7 +80,7 @@ export const serverlessFunction = defineKind({
     SOURCE,
     { input: archiveField(), change: null },
     ...runtimeFields(serviceAccount, network),
-    { input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }), change: 'deploy' },
+    added({ input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }), change: 'deploy' }),
   ],
   naming: { rule: longName },
   input: {

@@ -5,7 +5,7 @@ import { opensWith, protects } from '../../kit/dangers.ts';
 import { defaultKey } from '../../kit/edit-effects.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import { defineKind, reference } from '../define-kind.ts';
+import { added, defineKind, reference } from '../define-kind.ts';
 import {
   ACL_TRAITS,
   aclRow,
@@ -85,9 +85,9 @@ export const storageBucket = defineKind({
     },
     switchField('public_read', '--public-read'),
     switchField('public_list', '--public-list'),
-    switchField('public_config_read', '--public-config-read'),
+    added(switchField('public_config_read', '--public-config-read')),
     { input: choiceField('acl', [...PREDEFINED_ACLS.keys()]), change: 'in place', flag: '--acl' },
-    GRANTS,
+    added(GRANTS),
     {
       input: choiceField('versioning', ['enabled', 'suspended', 'disabled']),
       change: 'in place',

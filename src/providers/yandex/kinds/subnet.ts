@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { overlaps } from '../../../core/values/cidr.ts';
 import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { listField, objectField, textField } from '../../kit/inputs.ts';
-import { DESCRIPTION, defineKind, reference, unspecified, ZONE } from '../define-kind.ts';
+import { added, DESCRIPTION, defineKind, reference, ZONE } from '../define-kind.ts';
 import type { Update } from '../inputs/change-modes.ts';
 import { domainRule, ipv4Network, ipv4Rule, subnetCidrRule } from '../inputs/formats.ts';
 import { vpcName } from '../inputs/names.ts';
@@ -51,11 +51,11 @@ export const subnet = defineKind({
     ZONE,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),
     { input: textField('ipv4_cidr', { required: true, rule: subnetCidrRule }), change: 'replace', flag: '--range' },
-    unspecified({
+    added({
       ...reference('route_table', routeTable, 'in place', { flag: '--route-table-id', mayBeEmpty: true }),
       updateFlag: (tableId) => (tableId === '' ? [DETACH] : ['--route-table-id', tableId]),
     }),
-    unspecified({
+    added({
       input: DHCP_OPTIONS,
       change: 'in place',
       // No document says how `yc` removes an option.

@@ -71,12 +71,13 @@ export function compare(
   const definition = kindOf(live.kind);
   const { fields, noun, hidden, input, acl, hooks } = definition;
   const own = hooks?.compare?.(live, desired, objectOf(target.recorded), hidden);
+  const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
   const state = hiddenState(live, target, own);
   // The live label is left as it is, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
   const known = [displayObject(desired), target.recorded ?? null];
   const actual = {
-    ...withoutCredentials({ ...spelledAsDeclared(live, desired), ...narrowed(live, desired) }, known),
+    ...withoutCredentials({ ...omit(spelledAsDeclared(live, desired), unset), ...narrowed(live, desired) }, known),
     ...concealed(live, target),
     ...codeByVersion(live, target),
     labels: comparedLabels(live, target),

@@ -16,7 +16,8 @@ export function editEvidence({ fields }: KindDefinition, live: JsonObject, folde
   return {
     live,
     // A part that does not exist yet, such as a function's first version, has only empty fields.
-    showsEffect: ({ keys: [key = ''], before, after }) => !(key in live) && before === null && isZero(after),
+    showsEffect: ({ keys: [key = ''], before, after }) =>
+      !(key in live) && before === null && isZero(after) && !fieldAt(key)?.onlyIfSet,
     means: (keys, declared, found) => {
       const spelled =
         keys.length === 1 && found != null ? fieldAt(keys[0])?.asDeclared?.(found, declared, folderId) : found;

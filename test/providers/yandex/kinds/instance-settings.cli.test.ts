@@ -35,7 +35,7 @@ test('the switches outlast their lines, and an open serial port keeps that edit 
   const cloud = await openConverged(machine());
   await openConverged(machine({ os_login: true, serial_port: true }), cloud);
   await openConverged(machine({ serial_port: true }), cloud);
-  expect(await planned(cloud, {})).toMatch(/EDIT_OPEN.*serial_port: The cloud still has true/);
+  expect(await planned(cloud, {})).toMatch(/EDIT_OPEN.*serial_port: The removed value stays/);
   expectExit(await cloud.converge(), 2);
   expect(Object.keys(machineOf(cloud)?.metadata ?? {})).toHaveLength(3);
 });
