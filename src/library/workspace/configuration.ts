@@ -55,11 +55,13 @@ export interface ConfigurationRequest {
   readonly flags: Flags;
   /** The checkout is a pull request's base, which that pull request may repair. */
   readonly isBeforeChange?: boolean;
+  /** The job only compares this checkout with its own, so its `requires` may name another release. */
+  readonly isOtherCheckout?: boolean;
 }
 
 /** Looks for infra.yaml from the playbook's folder, or else the current one. Throws the problems of both files. */
 export async function readConfiguration(
-  { host, flags, isBeforeChange = false }: ConfigurationRequest,
+  { host, flags, isBeforeChange = false, isOtherCheckout = false }: ConfigurationRequest,
   playbook?: string,
 ): Promise<Configuration> {
   const [project, caller] = await Promise.all([
@@ -67,7 +69,7 @@ export async function readConfiguration(
       cwd: host.cwd,
       playbook: playbook ?? null,
       override: flags.config,
-      version: VERSION,
+      ...(!isOtherCheckout && { version: VERSION }),
       isBeforeChange,
     }),
     loadCallerConfig({ env: host.env, home: host.home, uid: host.uid }),

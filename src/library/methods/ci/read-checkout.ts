@@ -36,7 +36,12 @@ import { foreseenNeeds } from '../../playbooks/needed-outputs.ts';
 import { openSource, optionsOf } from '../../playbooks/open.ts';
 import type { Call } from '../../run/call.ts';
 import { withPorts } from '../../wiring/providers.ts';
-import { type Configuration, refuseMissedPlaybooks, selectStack } from '../../workspace/configuration.ts';
+import {
+  type Configuration,
+  type ConfigurationRequest,
+  refuseMissedPlaybooks,
+  selectStack,
+} from '../../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../../workspace/workspace.ts';
 import { type Lookups, sameFilesIn } from './same-files.ts';
 
@@ -103,9 +108,15 @@ function isFolder(path: string): boolean {
 }
 
 /** The call as it would be in that checkout. `--rules-from` still means the job's file. */
-export function callIn(call: Call, cwd: string, config = call.flags.config): Call {
-  const rulesFrom = call.flags.rulesFrom && resolve(realPathOf(call.host.cwd), call.flags.rulesFrom);
-  return { ...call, host: { ...call.host, cwd }, flags: { ...call.flags, rulesFrom, config } };
+export function callIn(call: Call, cwd: string, config = call.flags.config): Call & ConfigurationRequest {
+  const own = realPathOf(call.host.cwd);
+  const rulesFrom = call.flags.rulesFrom && resolve(own, call.flags.rulesFrom);
+  return {
+    ...call,
+    isOtherCheckout: cwd !== own,
+    host: { ...call.host, cwd },
+    flags: { ...call.flags, rulesFrom, config },
+  };
 }
 
 /** A stack is not loaded again if one of the `earlier` checkouts has loaded it from the same files and values. */
@@ -166,7 +177,7 @@ function settingsOf(written: JsonObject, stack: string): ValueObject {
       listAt(objectOf(one), 'stacks').some((pattern) => matchesName(String(pattern), stack)),
     ) ?? [];
   return {
-    top: omit(written, ['stacks', 'environments', 'policies', 'ignore', 'exempt', 'allow_paths']),
+    top: omit(written, ['stacks', 'environments', 'policies', 'ignore', 'exempt', 'allow_paths', 'requires']),
     entry: omit(mapAt(mapAt(written, 'stacks'), stack), ['policies']),
     environment,
     keys: omit(objectOf(keys), ['stacks', 'after', 'policies']),

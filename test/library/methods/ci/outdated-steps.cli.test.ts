@@ -466,3 +466,7 @@ ${steps.join('')}`,
     return merge(change, later);
   }
 });
+
+test('a later merge that requires a newer release does not void the job', async () => {
+  await expectApplied({ ...HOTFIX, later: { 'infra.yaml': `requires: ">=99"\n${CONFIG}` } });
+});

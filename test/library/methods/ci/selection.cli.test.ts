@@ -295,6 +295,7 @@ test.each([
   ['ignore', /^/, 'ignore: [{ urn: "google:*", reason: known }]\n', []],
   ['exempt', /^/, 'exempt: [{ policy: none, urn: "google:*", reason: known }]\n', []],
   ['allow_paths', /^/, 'allow_paths: [vendor]\n', []],
+  ['requires', /^/, 'requires: ">=0.0.0-0"\n', []],
   ['policies', /^/, 'policies: [policy.yaml]\n', []],
   ["a stack's policies", PROD_PAY, `${PROD_PAY}, policies: [policy.yaml]`, []],
   ["an environment's policies", 'after: [dev]', 'after: [dev], policies: [policy.yaml]', []],
