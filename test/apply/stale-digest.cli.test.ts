@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ended, openPull } from '../support/ci/pull.ts';
 import type { Cloud } from '../support/cloud/google.ts';
@@ -67,6 +69,13 @@ test('a refused resume says how many steps are done, and to leave out a --replac
     detail: expect.stringMatching(/Nothing was sent\. An earlier apply of this plan has done 1 of its 3 steps\.$/),
     hint: expect.stringContaining('Leave out --replace for done, or'),
   });
+  expect((await refusalOf(cloud, 'playbook.yaml', '--confirm', digest)).hint).toContain(
+    'Leave out --replace for done,',
+  );
+  rmSync(join(cloud.folder, '.infra/plans'), { recursive: true });
+  expect((await refusalOf(cloud, 'playbook.yaml', '--confirm', digest)).detail).toMatch(
+    /infra's release.*has done 1 step\.$/,
+  );
   cloud.resetRequests();
   await cloud.applied('--replace', 'waiting');
   expect(cloud.writes.filter((line) => line.includes('topics/done'))).toEqual([]);
