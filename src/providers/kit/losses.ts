@@ -8,18 +8,21 @@ interface Grant {
   readonly hasCondition?: boolean;
 }
 
+export function grantName({ role, member, hasCondition }: Grant): string {
+  return `${role} for ${member}${hasCondition ? ' (with a condition)' : ''}`;
+}
+
 /** Warns of the grants that end with a replaced resource, and that no step makes again. */
 export function grantsLost(grants: readonly Grant[]): readonly Diagnostic[] {
   if (grants.length === 0) return [];
-  const names = grants.map(
-    ({ role, member, hasCondition }) => `${role} for ${member}${hasCondition ? ' (with a condition)' : ''}`,
-  );
-  const detail = `This plan does not make these grants again: ${names.sort().join(', ')}.`;
+  const detail = `This plan does not make these grants again: ${grants.map(grantName).sort().join(', ')}.`;
   return [diagnostic('GRANTS_LOST', detail, { hint: 'To keep a grant, declare it in a step of this plan.' })];
 }
 
 /** Blocks the delete, because no review could show `what` goes with its resource. */
 export function lossesUnread(what: string, why: Diagnostic): Assessment {
   const explained = withLead(`infra can't tell which ${what} would go with it.`, why);
-  return obstructed({ ...explained, severity: 'error', cause: 'losses_unread' });
+  const hint =
+    why.hint ?? (why.code === 'PERMISSION_DENIED' ? 'Ask for the right to read that, and plan again.' : null);
+  return obstructed({ ...explained, hint, severity: 'error', cause: 'losses_unread' });
 }

@@ -30,7 +30,7 @@ describe('a planner and an applier with different rights get one digest', () => 
     const plan = JSON.parse((await cloud.run(line, { INFRA_TEST_TOKEN: 'planner' })).stdout);
     expect(plan.summary).toMatchObject({
       blocked: 0,
-      delete: 1,
+      delete: 3,
       replace: 2,
     });
     expectExit(await cloud.apply(plan.digest, ...draft.flags), 0);

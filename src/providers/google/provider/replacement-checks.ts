@@ -16,7 +16,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { grantsLost, lossesUnread } from '../../kit/losses.ts';
+import { grantName, grantsLost, lossesUnread } from '../../kit/losses.ts';
 import { discovery, together } from '../../kit/reader-support.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
@@ -31,7 +31,6 @@ import { isMemberNamed, memberFields, withMembers } from '../generic/read/listed
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { whyDefault } from '../iam/google-managed-grants.ts';
-import { sameMember } from '../iam/members.ts';
 import { grantKey, type PlacedGrant } from '../iam/policy.ts';
 import { grantsInField, hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { builtInOrigin } from '../inventory/creators.ts';
@@ -39,6 +38,7 @@ import { plainAsset } from '../inventory/neighbouring-resources.ts';
 import type { FailedRead, Reads } from '../read-kit/cached-reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { lastId, relativeName } from '../tables/names.ts';
+import { plainGrant, rolesHeldBy } from './lost-roles.ts';
 
 const renaming = (moved: string) =>
   advice`Give the new resource ${ANOTHER_NAME}, and move the ${moved} to it. Until then, keep the old one protected or declared, so that no prune deletes it.`;
@@ -234,7 +234,9 @@ async function leftGroups(
 
 async function lostGrants(replacing: Replacing, declared: Replacement['grants']): Promise<Assessment> {
   const { next, reads } = replacing;
-  const read = await discovery(() => together([grantsOn(replacing), rolesHeldBy(replacing)]));
+  const read = await discovery(() =>
+    together([grantsOn(replacing), rolesHeldBy(replacing.next.rules, replacing.live, reads)]),
+  );
   if (read.kind !== 'complete') return lossesUnread('grants', read.why);
   const ending = read.found.flat();
   const madeAgain = new Set(declared.map((desired) => grantKey(grantOf(desired))));
@@ -243,12 +245,8 @@ async function lostGrants(replacing: Replacing, declared: Replacement['grants'])
   const lost = ending
     // Google gives its default grants to the new resource too.
     .filter((grant, index) => classes[index] === null && !madeAgain.has(grantKey(grant)))
-    .map(({ role, member, condition }) => ({ role, member, hasCondition: condition !== null }));
-  return { ...NO_OBJECTION, obstacles: grantsLost(lost), lostParts: ending.map(grantName) };
-}
-
-function grantName({ role, member, condition }: PlacedGrant): string {
-  return `${role} for ${member}${condition === null ? '' : ` if ${textAt(condition, 'expression')}`}`;
+    .map(plainGrant);
+  return { ...NO_OBJECTION, obstacles: grantsLost(lost), lostParts: ending.map(plainGrant).map(grantName) };
 }
 
 async function grantsOn({ next, name, reads }: Replacing): Promise<readonly PlacedGrant[]> {
@@ -256,11 +254,4 @@ async function grantsOn({ next, name, reads }: Replacing): Promise<readonly Plac
   const field = grantsInField(resource)?.field;
   const losesAccess = field !== undefined && !(field in next.fields);
   return hasPolicy(resource) || losesAccess ? grantsIn(resource, await readPolicy(resource, reads)) : [];
-}
-
-/** An account's roles in its own project. No request lists its roles elsewhere. */
-async function rolesHeldBy({ rules, live, reads }: Replacing): Promise<readonly PlacedGrant[]> {
-  if (rules.identity === undefined) return [];
-  const { member, home } = rules.identity(live);
-  return grantsIn(home, await readPolicy(home, reads)).filter((grant) => sameMember(grant.member, member));
 }

@@ -14,6 +14,7 @@ import {
 import { mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
+import { endingChildren } from '../children/observe.ts';
 import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/delete-obstacles.ts';
 import { furtherUsers } from '../deletion/users-outside-run.ts';
 import { hooksOf } from '../hooks.ts';
@@ -117,11 +118,15 @@ async function assessDelete(live: Live, target: Target, reads: Reads): Promise<A
   const further = await furtherUsers(live, [live.id], target, reads);
   const grants = await lostGrants(live, target, reads);
   const notes = definition.deletion.notes?.(live, target.declaration.replacedBy?.desired) ?? [];
-  const children = blockers.flatMap(({ code, blocker }) => (code === 'CONTENTS_GO' && blocker?.resourceId) || []);
+  // If they can't be read, `blockers` says so.
+  const children = await endingChildren(live, reads).catch(() => []);
   const own = {
     obstacles: [...blockers, ...further.obstacles, ...writers],
     warnings: [...further.warnings, ...held, ...notes],
-    lostParts: [...(definition.deletion.lostParts?.(live) ?? []), ...children],
+    lostParts: [
+      ...(definition.deletion.lostParts?.(live) ?? []),
+      ...children.map(({ definition, key }) => `${definition.noun} ${key}`),
+    ],
   };
   return joinAssessments(own, grants);
 }

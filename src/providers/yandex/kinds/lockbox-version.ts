@@ -101,6 +101,7 @@ export const lockboxVersion: KindDefinition = defineChild(
   },
   {
     parents: ['lockbox_id'],
+    inDeletedParent: 'digest',
     list: ({ id: secretId }) => ['lockbox', 'secret', 'list-versions', '--id', secretId],
     listKey: 'versions',
     row: z.object({

@@ -56,7 +56,12 @@ const ON_BOTH: Changes<AnyCloud> = {
 
 const topic = (name: string, more = {}) => ({ action: 'google.pubsub.topics.ensure', input: { name, ...more } });
 const TOPICS = `/v1/${PROJECT}/topics`;
-const DEPLOYER = 'serviceAccount:deployer@acme-logs.iam.gserviceaccount.com';
+
+const grantingTo = (account: string) => (cloud: Cloud) => {
+  const members = [`serviceAccount:${account}@acme-logs.iam.gserviceaccount.com`];
+  const bindings = [...(cloud.policyOf(PROJECT)?.bindings ?? []), { role: 'roles/storage.admin', members }];
+  return cloud.outOfBand('POST', `/v3/${PROJECT}:setIamPolicy`, { policy: { bindings } });
+};
 
 export function googleDraft(cloud: Cloud): Draft {
   const steps = {
@@ -68,6 +73,12 @@ export function googleDraft(cloud: Cloud): Draft {
     viewer: {
       action: 'google.iam.bindings.ensure',
       input: { resource: '{{ steps.edited.resource }}', role: 'roles/pubsub.viewer', member: 'user:ann@acme.example' },
+    },
+    leaver: { action: 'google.iam.serviceAccounts.ensure', input: { account_id: 'leaver' } },
+    secret: {
+      action: 'google.secretmanager.secrets.ensure',
+      protect: false,
+      input: { name: 'old', replication: { automatic: {} } },
     },
     sales: {
       action: 'google.bigquery.datasets.ensure',
@@ -125,17 +136,13 @@ export const ON_GOOGLE: Changes<Cloud> = {
       }),
   },
   "an account's replacement": { edit: replacing('account') },
-  'a role that a replaced account loses': {
-    given: "an account's replacement",
-    byHand: (cloud) =>
-      cloud.outOfBand('POST', `/v3/${PROJECT}:setIamPolicy`, {
-        policy: {
-          bindings: [
-            ...(cloud.policyOf(PROJECT)?.bindings ?? []),
-            { role: 'roles/storage.admin', members: [DEPLOYER] },
-          ],
-        },
-      }),
+  'a role that a replaced account loses': { given: "an account's replacement", byHand: grantingTo('deployer') },
+  "an account's prune": { edit: without('leaver') },
+  'a role that a pruned account loses': { given: "an account's prune", byHand: grantingTo('leaver') },
+  "a secret's prune": { edit: without('secret') },
+  'a version that a pruned secret loses': {
+    given: "a secret's prune",
+    byHand: (cloud) => cloud.outOfBand('POST', `/v1/${PROJECT}/secrets/old:addVersion`, { payload: { data: 'eA==' } }),
   },
 };
 
@@ -148,6 +155,8 @@ export function yandexDraft(): Draft {
     other: yandex('lockbox.secret', { name: 'other' }),
     spare: yandex('serverless.container', { name: 'spare', image: 'cr.yandex/x/app:1' }),
     account: yandex('iam.service_account', { name: 'deployer' }),
+    leaver: yandex('iam.service_account', { name: 'leaver' }),
+    secret: { ...yandex('lockbox.secret', { name: 'secret' }), protect: false },
     old: yandex('vpc.gateway', { name: 'old' }),
   };
   const defaults = {
@@ -168,7 +177,8 @@ export async function openYandex(): Promise<YcCloud> {
   return cloud;
 }
 
-const idOf = (cloud: YcCloud, words: string) => stored(cloud, words).at(-1)?.id ?? '';
+const idOf = (cloud: YcCloud, words: string, name: string) =>
+  stored(cloud, words).find((one) => one.row['name'] === name)?.id ?? '';
 const granting =
   (place: (cloud: YcCloud) => string, grant: (cloud: YcCloud) => { role: string; subject: string }) =>
   (cloud: YcCloud) => {
@@ -185,7 +195,7 @@ export const ON_YANDEX: Changes<YcCloud> = {
   'a grant that a replacement ends': {
     given: 'a replacement',
     byHand: granting(
-      (cloud) => idOf(cloud, 'serverless container'),
+      (cloud) => idOf(cloud, 'serverless container', 'spare'),
       () => ({ role: 'viewer', subject: 'group:ajeteam' }),
     ),
   },
@@ -193,13 +203,43 @@ export const ON_YANDEX: Changes<YcCloud> = {
   'a setting that a replacement resets': {
     given: "an account's replacement",
     byHand: (cloud) =>
-      cloud.yc('iam', 'service-account', 'update', '--id', idOf(cloud, 'iam service-account'), '--description', 'ours'),
+      cloud.yc(
+        'iam',
+        'service-account',
+        'update',
+        '--id',
+        idOf(cloud, 'iam service-account', 'deployer'),
+        '--description',
+        'ours',
+      ),
   },
   'a role that a replaced account loses': {
     given: "an account's replacement",
     byHand: granting(
       () => FOLDER,
-      (cloud) => ({ role: 'editor', subject: `serviceAccount:${idOf(cloud, 'iam service-account')}` }),
+      (cloud) => ({ role: 'editor', subject: `serviceAccount:${idOf(cloud, 'iam service-account', 'deployer')}` }),
     ),
+  },
+  "an account's prune": { edit: without('leaver') },
+  'a role that a pruned account loses': {
+    given: "an account's prune",
+    byHand: granting(
+      () => FOLDER,
+      (cloud) => ({ role: 'editor', subject: `serviceAccount:${idOf(cloud, 'iam service-account', 'leaver')}` }),
+    ),
+  },
+  "a secret's prune": { edit: without('secret') },
+  'a version that a pruned secret loses': {
+    given: "a secret's prune",
+    byHand: (cloud) =>
+      cloud.yc(
+        'lockbox',
+        'secret',
+        'add-version',
+        '--id',
+        idOf(cloud, 'lockbox secret', 'secret'),
+        '--payload',
+        '[{"key":"a","text_value":"b"}]',
+      ),
   },
 };

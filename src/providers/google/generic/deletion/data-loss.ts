@@ -23,18 +23,20 @@ export async function dataLoss(
   innerKinds: readonly string[],
   reads: Reads,
 ): Promise<Assessment> {
-  const { holdsData, refused, takesAlong } = rules.deletion;
+  const { holdsData, refused, takesAlong, versions } = rules.deletion;
   const state = dataStateOf(rules, objectOf(seen.resource));
   if (takesAlong !== undefined && state.holdsData) return alsoDeletes(takesAlong.words, state.takesAlong);
   if (state.loses !== undefined) return alsoDeletes(state.loses, []);
   const mustBeEmpty = refused?.isMereContainer === true && !isForced(refused, options);
   if (holdsData !== true || mustBeEmpty || state.storesNothing) return NO_OBJECTION;
-  const read = await discovery(() => together(innerKinds.map((inner) => contentsIn(seen.id ?? name, inner, reads))));
+  const kinds = versions === undefined ? innerKinds : [versions];
+  const read = await discovery(() => together(kinds.map((inner) => contentsIn(seen.id ?? name, inner, reads))));
   if (read.kind === 'failed') return lossesUnread('data', read.why);
   const contents = read.found.flat();
-  if (contents.length === 0 && rules.deletion.alsoDeletes !== undefined) return NO_OBJECTION;
-  const names = contents.map((one) => one.name);
-  return { ...alsoDeletes('its data', names), lostParts: contents.flatMap((one) => (one.isReviewed ? one.name : [])) };
+  const lostParts = contents.flatMap((one) => (one.isReviewed ? one.name : []));
+  const names = versions === undefined ? contents.map((one) => one.name) : [];
+  const refinementWarns = names.length === 0 && rules.deletion.alsoDeletes !== undefined;
+  return { ...(refinementWarns ? NO_OBJECTION : alsoDeletes('its data', names)), lostParts };
 }
 
 /** No permission is known for these lists, so a pipeline's planner gets none. */

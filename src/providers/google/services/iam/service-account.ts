@@ -30,12 +30,14 @@ export const refinement = refine('iam.serviceAccounts', {
   changes: { knownInDepth: true },
   health: { waitUntilReadable: { reads: 3 } },
   update: { methods: { disabled: { true: 'disable', false: 'enable' } } },
-  deletion: { alsoDeletes: 'its keys and its access: a new account with the same name is another identity' },
+  deletion: {
+    alsoDeletes: 'its keys and its access: a new account with the same name is another identity',
+    identity: ({ email, projectId }) => ({ member: `serviceAccount:${email}`, home: `projects/${projectId}` }),
+  },
   replacement: {
     reservesName: false,
     contents: ['keys'],
     isNoLoss: ({ keyType }) => keyType === 'SYSTEM_MANAGED',
-    identity: ({ email, projectId }) => ({ member: `serviceAccount:${email}`, home: `projects/${projectId}` }),
   },
   order: { aliases: (desired) => [emailOf(desired), `serviceAccount:${emailOf(desired)}`] },
   permissions: {

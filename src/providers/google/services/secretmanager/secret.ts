@@ -13,7 +13,11 @@ export const refinement = refine('secretmanager.secrets', {
   create: { refusesDuplicate: true, answersAsRead: true },
   changes: { knownInDepth: true, fixed: ['replication'] },
   compare: { keepFalse: ['replication.automatic'], storedAs: { ttl: 'expireTime' } },
-  deletion: { alsoDeletes: 'all its versions, at once and for good', holdsData: true },
+  deletion: {
+    alsoDeletes: 'all its versions, at once and for good',
+    holdsData: true,
+    versions: 'secretmanager.secrets.versions',
+  },
   import: {
     // Regional secrets have a host for each region, and no list across them.
     locations: [],
