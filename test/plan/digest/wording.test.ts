@@ -49,5 +49,5 @@ test('no wording of a reason or a diagnostic, and no inferred order, moves the d
     const reworded = digestInputOf({ ...prepared, skipped }, new Map(runs.map((run) => [run.address, run])));
     expect(digestOf(reworded)).toBe(plan.digest);
   });
-  fc.assert(property, { seed: 36, numRuns: casesOf(200) });
+  await fc.assert(property, { seed: 36, numRuns: casesOf(200) });
 });
