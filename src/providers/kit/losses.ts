@@ -5,11 +5,11 @@ import { type Assessment, obstructed } from '../../core/steps/write-assessment.t
 interface Grant {
   readonly role: string;
   readonly member: string;
-  readonly hasCondition?: boolean;
+  readonly condition?: object | null;
 }
 
-export function grantName({ role, member, hasCondition }: Grant): string {
-  return `${role} for ${member}${hasCondition ? ' (with a condition)' : ''}`;
+export function grantName({ role, member, condition }: Grant): string {
+  return `${role} for ${member}${condition ? ' (with a condition)' : ''}`;
 }
 
 /** Warns of the grants that end with a replaced resource, and that no step makes again. */

@@ -73,7 +73,8 @@ function relatedReads(type: string, { rules, collection }: Resource): readonly s
   const inner = [...contents, ...(rules.replacement?.contents ?? [])].map((one) =>
     typeof one === 'string' ? `${type}.${one}` : one.kind,
   );
-  return [...inner, ...RULE_BOOK.dataKindsIn(type), ...(users?.kinds ?? []), ...boundBy]
+  const data = RULE_BOOK.dataKindsIn(type).map(({ kind }) => kind);
+  return [...inner, ...data, ...(users?.kinds ?? []), ...boundBy]
     .flatMap((kind) => GENERIC_KINDS.named(kind)?.api.collections() ?? [])
     .flatMap((one) => readOf(one, 'list') ?? [])
     .concat(

@@ -17,7 +17,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { grantName, grantsLost, lossesUnread } from '../../kit/losses.ts';
-import { discovery, together } from '../../kit/reader-support.ts';
+import { discovery } from '../../kit/reader-support.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
 import { NO_SUCH_LIST } from '../generic/deletion/blocking-contents.ts';
@@ -31,14 +31,13 @@ import { isMemberNamed, memberFields, withMembers } from '../generic/read/listed
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { whyDefault } from '../iam/google-managed-grants.ts';
-import { grantKey, type PlacedGrant } from '../iam/policy.ts';
+import { grantKey } from '../iam/policy.ts';
 import { grantsInField, hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { builtInOrigin } from '../inventory/creators.ts';
 import { plainAsset } from '../inventory/neighbouring-resources.ts';
 import type { FailedRead, Reads } from '../read-kit/cached-reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { lastId, relativeName } from '../tables/names.ts';
-import { plainGrant, rolesHeldBy } from './lost-roles.ts';
 
 const renaming = (moved: string) =>
   advice`Give the new resource ${ANOTHER_NAME}, and move the ${moved} to it. Until then, keep the old one protected or declared, so that no prune deletes it.`;
@@ -232,26 +231,17 @@ async function leftGroups(
   ];
 }
 
-async function lostGrants(replacing: Replacing, declared: Replacement['grants']): Promise<Assessment> {
-  const { next, reads } = replacing;
-  const read = await discovery(() =>
-    together([grantsOn(replacing), rolesHeldBy(replacing.next.rules, replacing.live, reads)]),
-  );
-  if (read.kind !== 'complete') return lossesUnread('grants', read.why);
-  const ending = read.found.flat();
-  const madeAgain = new Set(declared.map((desired) => grantKey(grantOf(desired))));
-  const project = lastId(textAt(mapAt(next.desired, '@options'), 'project'));
-  const classes = await Promise.all(ending.map((grant) => whyDefault(grant, { reads, project })));
-  const lost = ending
-    // Google gives its default grants to the new resource too.
-    .filter((grant, index) => classes[index] === null && !madeAgain.has(grantKey(grant)))
-    .map(plainGrant);
-  return { ...NO_OBJECTION, obstacles: grantsLost(lost), lostParts: ending.map(plainGrant).map(grantName) };
-}
-
-async function grantsOn({ next, name, reads }: Replacing): Promise<readonly PlacedGrant[]> {
+async function lostGrants({ next, name, reads }: Replacing, declared: Replacement['grants']): Promise<Assessment> {
   const resource = policyResource(`//${next.collection.service}.googleapis.com/${name}`);
   const field = grantsInField(resource)?.field;
   const losesAccess = field !== undefined && !(field in next.fields);
-  return hasPolicy(resource) || losesAccess ? grantsIn(resource, await readPolicy(resource, reads)) : [];
+  if (!hasPolicy(resource) && !losesAccess) return NO_OBJECTION;
+  const read = await discovery(async () => grantsIn(resource, await readPolicy(resource, reads)));
+  if (read.kind !== 'complete') return lossesUnread('grants', read.why);
+  const madeAgain = new Set(declared.map((desired) => grantKey(grantOf(desired))));
+  const project = lastId(textAt(mapAt(next.desired, '@options'), 'project'));
+  const classes = await Promise.all(read.found.map((grant) => whyDefault(grant, { reads, project })));
+  // Google gives its default grants to the new resource too.
+  const lost = read.found.filter((grant, index) => classes[index] === null && !madeAgain.has(grantKey(grant)));
+  return { obstacles: grantsLost(lost), warnings: [], lostParts: read.found.map(grantName) };
 }

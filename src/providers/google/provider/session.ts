@@ -15,7 +15,6 @@ import { ancestryOf, checkGuardLive } from '../guard.ts';
 import { noTree } from '../link/folder-references.ts';
 import { type Answer, failedRead, type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { lookUpFolder } from '../read-kit/folder-path.ts';
-import { lostRoles } from './lost-roles.ts';
 
 export function openGoogleSession(reads: Reads): ReadSession {
   return {
@@ -47,9 +46,7 @@ export function openGoogleSession(reads: Reads): ReadSession {
 async function assess(write: Write, target: Target, reads: Reads): Promise<Assessment> {
   const { declaration } = target;
   const own = (await kindOf(declaration).assess?.(write, target, reads)) ?? NO_OBJECTION;
-  if (write.kind !== 'delete') return own;
-  if (declaration.replacedBy === undefined)
-    return joinAssessments(own, await lostRoles(declaration, write.live, reads));
+  if (write.kind !== 'delete' || declaration.replacedBy === undefined) return own;
   const { assessReplacement } = await import('./replacement-checks.ts');
   return joinAssessments(own, await assessReplacement(declaration, declaration.replacedBy, write.live, reads));
 }

@@ -61,9 +61,9 @@ export class RuleBook {
   }
 
   /** The kinds directly below this one that hold data. */
-  dataKindsIn(kind: string): readonly string[] {
-    return this.refinements
-      .filter((inner) => inner.deletion.holdsData === true && inner.kind.replace(/\.\w+$/, '') === kind)
-      .map((inner) => inner.kind);
+  dataKindsIn(kind: string) {
+    return this.refinements.filter(
+      (inner) => inner.deletion.holdsData === true && inner.kind.replace(/\.\w+$/, '') === kind,
+    );
   }
 }

@@ -11,7 +11,7 @@ import type { Target } from '../../../read-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
 import { type Deleted, findOccupants } from '../deletion/blocking-contents.ts';
 import { whyBuiltIn } from '../deletion/built-in-parts.ts';
-import { dataLoss } from '../deletion/data-loss.ts';
+import { dataLoss, type InnerKind } from '../deletion/data-loss.ts';
 import { unbindingWarnings } from '../deletion/unbind-policies.ts';
 import { unmatchedNames } from '../input/create-only.ts';
 import { Validator } from '../input/validate.ts';
@@ -112,7 +112,7 @@ function effectsOf({ rules: { effects } }: Resource, live: PresentObservation): 
 export async function assessDelete(
   deleted: Deleted,
   live: PresentObservation,
-  innerKinds: readonly string[],
+  innerKinds: readonly InnerKind[],
   reads: Reads,
 ): Promise<Assessment> {
   const { resource } = deleted;

@@ -59,10 +59,13 @@ export const refinement = [
     fields: { 'networks.reservedIpRange': { created: VARIES }, capacityGb: { movesWith: ['fileShares'] } },
   }),
   refine('file.backups', { deletion: { holdsData: true } }),
-  refine('file.instances.shares', { deletion: { holdsData: true } }),
+  refine('file.instances.shares', { deletion: { holdsData: true, isUnlistedByPlanner: true } }),
   refine('file.instances.snapshots', { deletion: { holdsData: true } }),
   refine('file.volumePools', { deletion: { holdsData: true, refused: { contents: ['volumes'], option: 'force' } } }),
-  refine('file.volumePools.volumes', { deletion: { holdsData: true }, fields: { state: { outputOnly: true } } }),
+  refine('file.volumePools.volumes', {
+    deletion: { holdsData: true, isUnlistedByPlanner: true },
+    fields: { state: { outputOnly: true } },
+  }),
 ];
 
 function keepsShares(declared: Json, live: Json | undefined): boolean {

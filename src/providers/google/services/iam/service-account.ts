@@ -9,6 +9,7 @@ import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../read-kit/cached-reads.ts';
 import { lastId } from '../../tables/names.ts';
+import { withLostRoles } from './account-roles.ts';
 
 const emailOf = (desired: ValueObject) => lastId(textAt(desired, 'name'));
 
@@ -30,10 +31,7 @@ export const refinement = refine('iam.serviceAccounts', {
   changes: { knownInDepth: true },
   health: { waitUntilReadable: { reads: 3 } },
   update: { methods: { disabled: { true: 'disable', false: 'enable' } } },
-  deletion: {
-    alsoDeletes: 'its keys and its access: a new account with the same name is another identity',
-    identity: ({ email, projectId }) => ({ member: `serviceAccount:${email}`, home: `projects/${projectId}` }),
-  },
+  deletion: { alsoDeletes: 'its keys and its access: a new account with the same name is another identity' },
   replacement: {
     reservesName: false,
     contents: ['keys'],
@@ -46,6 +44,7 @@ export const refinement = refine('iam.serviceAccounts', {
   },
   dangers: { disabled: protects() },
   accessEffect,
+  extend: withLostRoles,
   fields: { accountId: { created: given(({ resource }) => /\/([^/@]+)@/.exec(String(resource['name']))?.[1]) } },
 });
 

@@ -1,8 +1,10 @@
+import { joinAssessments } from '../../../../core/steps/write-assessment.ts';
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
 import { expiresAfter, protects, shortens } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/edit-effects.ts';
 import type { Target } from '../../../read-records.ts';
 import { given, pinned } from '../../definition/field-facts.ts';
+import { lostContents } from '../../generic/deletion/data-loss.ts';
 import { ROTATION } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 
@@ -13,11 +15,7 @@ export const refinement = refine('secretmanager.secrets', {
   create: { refusesDuplicate: true, answersAsRead: true },
   changes: { knownInDepth: true, fixed: ['replication'] },
   compare: { keepFalse: ['replication.automatic'], storedAs: { ttl: 'expireTime' } },
-  deletion: {
-    alsoDeletes: 'all its versions, at once and for good',
-    holdsData: true,
-    versions: 'secretmanager.secrets.versions',
-  },
+  deletion: { alsoDeletes: 'all its versions, at once and for good', holdsData: true },
   import: {
     // Regional secrets have a host for each region, and no list across them.
     locations: [],
@@ -46,6 +44,12 @@ export const refinement = refine('secretmanager.secrets', {
       const seen = await generic.observe(target, reads);
       const isKept = seen.kind === 'present' && staysAutomatic(target, objectOf(seen.resource));
       return isKept ? { ...seen, asRecorded: objectOf(target.recorded) } : seen;
+    },
+    assess: async (write, target, reads) => {
+      const usual = await generic.assess(write, target, reads);
+      if (write.kind !== 'delete') return usual;
+      const versions = await lostContents(write.live.id ?? '', [{ kind: 'secretmanager.secrets.versions' }], reads);
+      return joinAssessments(usual, versions.assessment);
     },
   }),
   fields: {
