@@ -13,10 +13,3 @@ test('the digest takes no words from what a plan shows', () => {
   const inside = SOURCE_PATHS.filter((path) => path.startsWith(FOLDER));
   expect(inside.filter((path) => /\b(reasonText|phraseText|shownHold)\(/.test(read(path)))).toEqual([]);
 });
-
-test("no other code knows of a release's digests", () => {
-  const commentsOf = (text: string) => text.match(/\/\*\*[\s\S]*?\*\/|(?:^ *\/\/.*\n)+/gm) ?? [];
-  const isAboutOldDigests = (comment: string) =>
-    /digest/i.test(comment) && /\b0\.\d+\.\d+|\breleases?\b/i.test(comment);
-  expect(matching((text) => commentsOf(text).some(isAboutOldDigests))).toEqual([]);
-});

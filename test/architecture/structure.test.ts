@@ -18,10 +18,7 @@ test('the engine names no vendor', () => {
 });
 
 test("the engine has a vendor's role or action only where docs/architecture.md says so", () => {
-  expect(matching(/'(roles\/|ensure_)\w/, ENGINE)).toEqual([
-    'src/plan/authority/authoritative-steps.ts',
-    'src/plan/digest/references.ts',
-  ]);
+  expect(matching(/'(roles\/|ensure_)\w/, ENGINE)).toEqual(['src/plan/authority/authoritative-steps.ts']);
 });
 
 test('only the journal appends to the log', () => {

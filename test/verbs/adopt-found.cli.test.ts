@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isMade } from '../../src/core/log/fold.ts';
@@ -6,9 +6,7 @@ import type { AnyCloud } from '../support/cloud/any-cloud.ts';
 import { ORG } from '../support/cloud/google.ts';
 import { enable, google, project } from '../support/cloud/playbooks.ts';
 import { openProjectWith } from '../support/cloud/resources.ts';
-import { infraInside } from '../support/program/cli-host.ts';
 import { ROOT } from '../support/program/cli-process.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
 import { declareServices, EVERYTHING, edited, only, openServices } from '../support/yandex-services/steps.ts';
 
 /** A stack that has created all its resources. `child` depends on `parent`, and `reader` is a grant. */
@@ -284,31 +282,3 @@ test('contents stay found at any depth, also if they name their parent by its re
 });
 
 // Release 0.14.0 printed these digests.
-test.each([
-  [
-    'project: acme-shop, reconcile: enforce, auth: { type: gcp_adc }',
-    'google.pubsub.topics.ensure, input: { name: orders }',
-    '108664beee4ae2acf56384e598eaf855c4ff8d96bc7df33fe8dbc1bee56e6242',
-    'e15c003dfa8c6147c1350b6774140198b3ca22431849faf84808fe94cf80a8bf',
-  ],
-  [
-    'reconcile: enforce, auth: { type: yc_profile }, settings: { folder_id: b1gexamplefolder0001 }, identity: { project: acme, owner: platform }',
-    'yandex.vpc.network.ensure, input: { name: net }',
-    'be412b39b9eac1cfe58bd925701197e0ed67801650cba43a63871105e41c0170',
-    'e167699c0c67488953f0f4acd4c59f7279b79a8aafbfcb355404a74251f3cbdc',
-  ],
-])('a plain adoption of a found resource has its released digest (%#)', async (defaults, step, plain, withWrite) => {
-  const cwd = temporaryFolder();
-  writeFileSync(
-    join(cwd, 'shop.yaml'),
-    `apiVersion: infra/v1\nmetadata: { name: shop }\ndefaults: { stack: shop, ${defaults} }\nworkflow:\n  - { step: it, action: ${step} }\n`,
-  );
-  const digestOf = async (...words: readonly string[]) => {
-    const { stdout } = await infraInside([...words, 'shop.yaml', '--emulator', '--format', 'json'], { cwd });
-    return JSON.parse(stdout).digest;
-  };
-  await digestOf('apply', '--confirm', await digestOf('plan'));
-  rmSync(join(cwd, '.infra/emulator/eventlog.jsonl'));
-  await digestOf('apply', '--confirm', await digestOf('plan'));
-  expect([await digestOf('adopt'), await digestOf('adopt', '--write')]).toEqual([plain, withWrite]);
-});

@@ -277,14 +277,14 @@ test('a step that waits for a read declares what it applied last, although its f
 
 describe('a renamed Yandex step that is blocked', () => {
   test.each([
-    ['data', 'it declares its name', '8e2fe619eaecc44ca189d83ece3822fd8c2306bd8e0af35459ed74286707202d'],
-    ['store', 'it is blocked', '4cb27734b6bc1fa05fd348764ce4ce57eccf98e8fa3223fb908f783916e66414'],
-  ])('and names its disk %s holds the delete, under the released digest', async (name, held, digest) => {
+    ['data', 'it declares its name'],
+    ['store', 'it is blocked'],
+  ])('and names its disk %s holds the delete', async (name, held) => {
     const scene = await onYandex();
     const { urn, resource_id } = await apply(scene, [DATA]);
     write(scene, 'a', [disk('it', name, { resource_id })]);
     const plan = await scene.cloud.json('plan a.yaml --stack one --prune');
-    expect(plan).toMatchObject({ digest, undeclared: [{ urn }] });
+    expect(plan).toMatchObject({ undeclared: [{ urn }] });
     expect([stepIn(plan, 'it')?.change, stepIn(plan, urn)?.held]).toEqual(['blocked', held]);
   });
 

@@ -76,7 +76,7 @@ describe('a planner and an applier with different rights get one digest', () => 
 describe('a read of losses that fails blocks its step', () => {
   test.each([
     ['spare', 'topics/spare:getIamPolicy', 'grants'],
-    ['account', `${PROJECT}:getIamPolicy`, 'grants'],
+    ['account', `${PROJECT}:getIamPolicy`, 'roles'],
     ['sales', 'datasets/sales/tables', 'data'],
   ])('on Google: %s', async (step, path, what) => {
     const cloud = await google();

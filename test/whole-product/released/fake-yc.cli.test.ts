@@ -10,31 +10,31 @@ async function openLeftCloud(fixture: string) {
   cpSync(join(RELEASED, fixture), cloud.folder, { recursive: true });
   cpSync(join(RELEASED, fixture, 'stored'), join(cloud.folder, '.infra'), { recursive: true });
   cpSync(join(RELEASED, fixture, 'stored/yc.json'), cloud.fake.stateFile);
-  const applied = async (selection: string) => {
+  const writesOfApply = async (selection: string) => {
     const { digest } = await cloud.report(`plan ${selection}`);
     cloud.resetRequests();
     expect((await cloud.report(`apply ${selection} --confirm ${digest}`)).code).toBe(0);
     return cloud.writes;
   };
-  return { cloud, applied };
+  return { cloud, writesOfApply };
 }
 
 test.each([
   ['0.14.0/buckets', '--stack yc'],
   ['0.18.0/signed-in', 'yc.yaml'],
 ])('%s verifies, has no drift, and its apply sends nothing', async (fixture, selection) => {
-  const { cloud, applied } = await openLeftCloud(fixture);
+  const { cloud, writesOfApply } = await openLeftCloud(fixture);
   for (const line of ['log verify', `drift ${selection} --strict`, `plan ${selection} --detailed-exitcode`])
     expect((await cloud.report(line)).code, line).toBe(0);
-  expect(await applied(selection)).toEqual([]);
+  expect(await writesOfApply(selection)).toEqual([]);
 });
 
 test("an update keeps a bucket's grants that were adopted before there was an input for them", async () => {
-  const { cloud, applied } = await openLeftCloud('0.14.0/buckets');
+  const { cloud, writesOfApply } = await openLeftCloud('0.14.0/buckets');
   const aclOf = () =>
     JSON.parse(readFileSync(cloud.fake.stateFile, 'utf8')).services['storage bucket']['acme-shared'].row.acl;
   const before = aclOf();
-  expect(await applied('--stack yc --set gib=6')).toEqual(['storage bucket update']);
+  expect(await writesOfApply('--stack yc --set gib=6')).toEqual(['storage bucket update']);
   expect([before.grants.length, aclOf()]).toEqual([2, before]);
 });
 
