@@ -14,6 +14,7 @@ import {
 import { mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
+import { REMOVAL } from '../children/lockbox-entries.ts';
 import { endingChildren } from '../children/observe.ts';
 import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/delete-obstacles.ts';
 import { furtherUsers } from '../deletion/users-outside-run.ts';
@@ -119,7 +120,9 @@ async function assessDelete(live: Live, target: Target, reads: Reads): Promise<A
   const grants = await lostGrants(live, target, reads);
   const notes = definition.deletion.notes?.(live, target.declaration.replacedBy?.desired) ?? [];
   // If they can't be read, `blockers` says so.
-  const children = await endingChildren(live, reads).catch(() => []);
+  const ending = await endingChildren(live, reads).catch(() => []);
+  // The same run may add such a version before it deletes the secret, and that version has no new value.
+  const children = ending.filter(({ fields }) => fields['description'] !== REMOVAL);
   const own = {
     obstacles: [...blockers, ...further.obstacles, ...writers],
     warnings: [...further.warnings, ...held, ...notes],
