@@ -1,4 +1,4 @@
-// What a write destroys besides its step's resource or declared values.
+// The losses of a write, besides its step's resource or declared values.
 
 import { isAtOrBelow } from '../../core/value-paths.ts';
 import { type JsonObject, objectOf } from '../../core/values/value.ts';
