@@ -365,7 +365,6 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...listedFilesOf(open),
     ...emptyLoopsOf(open),
     ...(idle.length > 0 && { idleSteps: () => idle.map((entry) => builder.skipped(entry, 0)) }),
-    ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
 }

@@ -97,10 +97,7 @@ export class Secret {
     return this.sources.length === 0 && isHidden(this.reveal());
   }
 
-  /**
-   * Whether the value is written out in a file or flag, which a stored plan would keep, and does not come only from the
-   * environment or from other steps.
-   */
+  /** Whether the value is written out in a file or flag, and does not come only from the environment or from steps. */
   get isWritten(): boolean {
     return this.sources.some((source) => !/^(env|steps)\./.test(source));
   }

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { containsSecret, isSensitiveKey } from '../../core/secrets/redaction.ts';
 import { isNamedLikeSecret, isPublicText, isSecretField, passwordIn } from '../../core/secrets/secret-keys.ts';
-import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import type { Playbook } from '../../core/steps/step.ts';
 import { eachLeaf } from '../../core/value-paths.ts';
 import { NO_SECRET } from '../../core/values/readable-unknowns.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
@@ -106,7 +106,7 @@ function placeIn({ path, isSet }: Source, line: number): SecretPlace {
   return isSet ? { path } : { path, line };
 }
 
-/** A secret that the loader has recognised. One that no step uses has only its playbook as a place. */
+/** A secret that the loader has recognised. */
 function writtenSecret(playbook: Playbook): SecretPlace | null {
   for (const step of [...playbook.steps, ...(playbook.defaults ?? [])]) {
     const [written] = [...(step.secrets ?? [])].find(([, { isWritten }]) => isWritten) ?? [];
@@ -115,8 +115,7 @@ function writtenSecret(playbook: Playbook): SecretPlace | null {
     const { file, line } = step.positions.get(key) ?? step.source;
     return { path: file, line };
   }
-  const holder = playbooksIn(playbook).find(({ hasWrittenSecret }) => hasWrittenSecret);
-  return holder === undefined ? null : { path: holder.path };
+  return null;
 }
 
 function suspectMembers(source: Source): readonly Suspect[] {

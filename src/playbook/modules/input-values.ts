@@ -7,7 +7,6 @@ import { type RenderContext, Renderer } from '../render/render.ts';
 import { type InputSource, secretByKey, type Variables } from '../render/variables.ts';
 import { isFromSet } from '../render/workload.ts';
 import { markResults, secretOfUnknown, sourceOfResult } from '../secrets/deferred-secrets.ts';
-import { isTemplate } from '../template/compiler.ts';
 import { unlessFailing } from '../template/expression.ts';
 import type { Known } from '../template/known-values.ts';
 import { type Passed, PassedError } from '../template/passed-template-text.ts';
@@ -57,7 +56,7 @@ export class InputValues implements InputSource {
     const { variables, findings } = context;
     const before = findings.reports;
     const renderer = new Renderer(context);
-    const read = (name: string) => renderer.attempt(this.#of.workload, () => variables.lookup('workload', [name]));
+    const read = (name: string) => renderer.attempt(this.#of.workload, () => variables.checkInput(name));
     const values = new Map(this.names.map((name) => [name, read(name)]));
     for (const [name, { spec }] of this.#of.declared ?? []) {
       const required = values.get(name) == null ? [] : (spec.requires ?? []);
@@ -122,9 +121,6 @@ export class InputValues implements InputSource {
 
   /** Comes before the value is read, because a command that sends no secret works without the variables of one. */
   #noteSecrets({ spec, entry: { key } }: DeclaredInput, variables: Variables): void {
-    const fallback = typeof spec.default === 'object' ? Object.values(spec.default ?? {}).join('') : spec.default;
-    const isSecret = hasSecret(spec) || secretByKey(String(fallback), [key]) instanceof Secret;
-    if (isSecret && fallback && !isTemplate(String(fallback))) variables.noteWrittenSecret();
     if (spec.secret) variables.environment.markSecret(tracedSources([key], variables));
   }
 
@@ -191,6 +187,5 @@ function seal(leaf: Rendered, keys: Keys, variables: Variables): Rendered {
   if (isUnknown(value)) return secretOfUnknown(markResults(value), value.refs.map(sourceOfResult));
   variables.environment.markSecret(tracedSources(keys, variables));
   if (value === '') return value;
-  variables.noteWrittenSecret();
   return secretOf(leaf as Known, ['workload', ...keys].join('.'));
 }

@@ -452,10 +452,7 @@ export class Renderer implements Scope {
   }
 
   #noteSecrets(value: Rendered | undefined): Rendered | undefined {
-    for (const { isWritten } of secretsIn(value)) {
-      this.hasSecrets = true;
-      if (isWritten) this.#context.variables.noteWrittenSecret();
-    }
+    if (secretsIn(value).length > 0) this.hasSecrets = true;
     return value;
   }
 

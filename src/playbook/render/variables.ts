@@ -92,8 +92,8 @@ export class Variables implements Scope {
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
   readonly environment: ExposedEnv;
-  /** A secret is spelt out in the playbook or its workload, so their files must not be stored. */
-  hasWrittenSecret = false;
+  /** The paths in the workload that templates have read, joined by dots. */
+  readonly workloadReads = new Set<string>();
   readonly #sources: VariableSources;
   #tracing: Variables | undefined;
   readonly #roots = new Map<string, Rendered>();
@@ -158,8 +158,9 @@ export class Variables implements Scope {
     );
   }
 
-  noteWrittenSecret(): void {
-    (this.#sources.root ?? this).hasWrittenSecret = true;
+  /** Reads an input for its checks, which is no use of its value. */
+  checkInput(name: string): Rendered | Missing {
+    return this.#readWorkload([name]);
   }
 
   /**
@@ -194,7 +195,10 @@ export class Variables implements Scope {
       return new Missing("A module can't read `env`", () => 'declare an input, and let the caller pass the variable');
     if (name === 'needs') return (this.#needs ?? NO_NEEDS).lookup(path, (passed, rest) => this.take(passed, rest));
     if (name === 'env' && path.length > 0) return this.#readEnv(path);
-    if (name === 'workload') return this.#readWorkload(path);
+    if (name === 'workload') {
+      this.workloadReads.add(path.join('.'));
+      return this.#readWorkload(path);
+    }
     if (name === 'filesets' && isInUnlisted(this.#sources.filesets, path)) return String(path[1]);
     if (name === 'infra' && isPlaceKey(path[0])) return placeValue(this.#keys, path[0], path);
     const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
@@ -331,11 +335,7 @@ export class Variables implements Scope {
   }
 
   #workloadValue(node: TreeNode, path: Path): Rendered {
-    if (node.kind === 'scalar') {
-      const value = secretByKey(node.decimal ?? node.value, path);
-      if (value instanceof Secret) this.noteWrittenSecret();
-      return value;
-    }
+    if (node.kind === 'scalar') return secretByKey(node.decimal ?? node.value, path);
     const value = node.kind === 'list' ? [] : {};
     for (const [key, item] of childrenOf(node)) {
       const below = [...path, key];

@@ -323,7 +323,6 @@ function readInput(
   }).split();
   renderer.isDry = false;
   renderer.payloads = [];
-  for (const { isWritten } of read.secrets?.values() ?? []) if (isWritten) variables.noteWrittenSecret();
   return read;
 }
 
