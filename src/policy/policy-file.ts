@@ -6,9 +6,10 @@ import { didYouMean } from '../core/text/did-you-mean.ts';
 import { someText } from '../playbook/config/config-file.ts';
 import type { Findings } from '../playbook/yaml/diagnostic-collector.ts';
 import { optional, required, type ValuesOf, valueType } from '../playbook/yaml/key-table.ts';
-import { asMap, checkShape, literalValue } from '../playbook/yaml/parse-with-schema.ts';
+import { checkShape, literalValue } from '../playbook/yaml/parse-with-schema.ts';
 import { readDocuments } from '../playbook/yaml/read.ts';
 import { type Entry, type MapNode, positionOf } from '../playbook/yaml/tree.ts';
+import { rootMap } from '../playbook/yaml/wrong-files.ts';
 import { parseExpression } from './condition/parse.ts';
 import type { Expression } from './condition/syntax.ts';
 
@@ -70,7 +71,7 @@ export function readPolicyFile(text: string, file: string, findings: Findings): 
   if (documents.length === 0 && findings.reports === before)
     findings.add('POLICY_INVALID', `${file} has no policy.`, null, { source: { file, line: 1, column: 1 } });
   return documents.flatMap((document) => {
-    const map = asMap(document, 'A policy', findings, 'POLICY_INVALID');
+    const map = rootMap(document, { what: 'A policy', code: 'POLICY_INVALID' }, findings);
     return (map && readPolicy(map, findings)) ?? [];
   });
 }

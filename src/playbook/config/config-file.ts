@@ -5,6 +5,7 @@ import type { TypesOf } from '../yaml/key-table.ts';
 import { asMap, checkKeys, checkShape, literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
 import { child, type MapNode, type TreeNode } from '../yaml/tree.ts';
+import { rootMap } from '../yaml/wrong-files.ts';
 
 export interface ConfigResult<Config> {
   /** Null if a diagnostic is an error. */
@@ -29,7 +30,8 @@ export class ConfigFile<Values> {
   constructor(name: string, keys: TypesOf<Values>, path: string, text: string) {
     this.#keys = keys;
     const isEmpty = text.split('\n').every((line) => /^\s*(#|$)/.test(line));
-    this.root = this.map(readYaml(isEmpty ? '{}' : text, path, this.findings), name);
+    const tree = readYaml(isEmpty ? '{}' : text, path, this.findings);
+    this.root = rootMap(tree, { what: name, code: 'CONFIG_INVALID', keys: Object.keys(keys) }, this.findings);
     if (this.root !== null) checkKeys(this.root, Object.keys(keys), name, this.findings, 'CONFIG_INVALID');
   }
 

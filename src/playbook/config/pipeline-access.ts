@@ -8,6 +8,7 @@ import { readTextFile } from '../files/playbook-files.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { checkShape, literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
+import { rootMap } from '../yaml/wrong-files.ts';
 import type { DriftIgnore } from './project.ts';
 
 export const ACCESS_FILE = 'pipeline-access.yaml';
@@ -29,7 +30,7 @@ function accessShape() {
 /** The values of a YAML file as they are written. Throws DiagnosticError. */
 export function valuesIn<T>(file: string, text: string, shape: z.ZodMiniType<T>): T | null {
   const findings = new Findings();
-  const node = readYaml(text, file, findings);
+  const node = rootMap(readYaml(text, file, findings), { what: file, code: 'CONFIG_INVALID' }, findings);
   const values = node && checkShape(shape, { key: file, value: literalValue(node), node, findings }, 'CONFIG_INVALID');
   throwErrors(findings.list());
   return values;

@@ -7,8 +7,7 @@ import { hasSecret } from '../modules/inputs.ts';
 import type { WrittenPlaybook } from '../syntax/workflow.ts';
 import type { Path } from '../template/path-lookup.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
-import { asMap } from '../yaml/parse-with-schema.ts';
-import { readYaml } from '../yaml/read.ts';
+import { readYaml, readYamlValue } from '../yaml/read.ts';
 import {
   child,
   childrenOf,
@@ -21,6 +20,7 @@ import {
   scalarNode,
   type TreeNode,
 } from '../yaml/tree.ts';
+import { rootMap } from '../yaml/wrong-files.ts';
 
 interface WorkloadOverrides extends PlanSource {
   /** Only `infra exec` keeps the playbook's `workload.action`. */
@@ -117,7 +117,7 @@ export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverri
     workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
   for (const { path, text } of workloads) {
     const tree = text === null ? null : readYaml(text, path, findings);
-    const map = asMap(tree, 'A file of variables', findings);
+    const map = rootMap(tree, { what: 'A file of variables' }, findings);
     if (map !== null) workload = mergeMaps(workload, map);
   }
   return sets.reduce<TreeNode>(
@@ -146,11 +146,11 @@ function shownSet(set: string, { inputs }: WrittenPlaybook): string {
 
 function parseSetValue(text: string, shown: string, findings: Findings): TreeNode | null {
   if (text.trim() === '') return scalarNode(null, COMMAND_LINE);
-  // A command line has no comments, anchors or tags: YAML would drop that part of the text.
-  if (!/^\s*["'[{]/.test(text) && /(^|\s)#|^\s*[&!]/.test(text)) return scalarNode(text, COMMAND_LINE);
+  // A command line has no comments, anchors, aliases or tags: YAML would drop that part of the text.
+  if (!/^\s*["'[{]/.test(text) && /(^|\s)#|^\s*[&*!]/.test(text)) return scalarNode(text, COMMAND_LINE);
   const isPublic = shown.endsWith(`=${text}`);
   const own = new Findings();
-  const tree = readYaml(text, '--set', own);
+  const tree = readYamlValue(text, '--set', own);
   for (const item of own.list()) if (item.severity === 'warning' && isPublic) findings.push(item);
   if (tree !== null && !own.failed) return tree;
   const first = own.list().find((item) => item.severity === 'error');

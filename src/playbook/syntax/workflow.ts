@@ -10,6 +10,7 @@ import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { parseAs, readLiteral } from '../yaml/key-table.ts';
 import { asMap, literalText } from '../yaml/parse-with-schema.ts';
 import { child, entryOf, filled, type MapNode, mapNode, positionOf, scalarOf, type TreeNode } from '../yaml/tree.ts';
+import { rootMap } from '../yaml/wrong-files.ts';
 import {
   checkDefaultsKeys,
   checkRootKeys,
@@ -54,7 +55,7 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
     const hint = 'write three lines above the steps: `apiVersion: infra/v1`, `metadata: { name: <name> }`, `workflow:`';
     return findings.invalid("The file is a bare list of steps: a playbook's header is missing.", tree, hint);
   }
-  const root = asMap(tree, 'A playbook', findings);
+  const root = rootMap(tree, { what: 'A playbook', keys: Object.keys(ROOT_KEYS) }, findings);
   if (root === null) return null;
   checkRootKeys(root, findings);
   checkVersion(root, findings);

@@ -15,7 +15,7 @@ import {
   type SequenceEvent,
 } from 'js-yaml/browser';
 import type { Decimal } from '../../core/values/decimal.ts';
-import { isRefusedKey, MAX_DEPTH, numberOrText } from './reader-rules.ts';
+import { isRefusedKey, isValueAsComment, MAX_DEPTH, numberOrText } from './reader-rules.ts';
 import { type Entry, type Origin, type ScalarNode, type SourceLocation, scalarNode, type TreeNode } from './tree.ts';
 
 /** A longer text may exceed the full reader's limit on tokens. */
@@ -162,7 +162,7 @@ class EventReader {
     COLON.lastIndex = colon;
     COLON.test(this.#text);
     const start = COLON.lastIndex;
-    if (!isBlock) return this.#leaf(null, start);
+    if (!isBlock) return isValueAsComment(this.#text, start) ? null : this.#leaf(null, start);
     return ORDINARY_BLOCK.test(this.#text.slice(start, valueEnd)) ? this.#leaf(text, start) : null;
   }
 

@@ -15,8 +15,23 @@ import {
 import { isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import type { Decimal } from '../../core/values/decimal.ts';
 import type { Findings } from './diagnostic-collector.ts';
-import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './reader-rules.ts';
-import { type Entry, type Origin, type ScalarNode, type SourceLocation, scalarNode, type TreeNode } from './tree.ts';
+import {
+  isRefusedKey,
+  isValueAsComment,
+  MAX_DEPTH,
+  numberOrText,
+  refuseKey,
+  refuseRepeatedKey,
+} from './reader-rules.ts';
+import {
+  type Entry,
+  type Origin,
+  positionWithoutText,
+  type ScalarNode,
+  type SourceLocation,
+  scalarNode,
+  type TreeNode,
+} from './tree.ts';
 
 /** Checked before the library's recursion can overflow. Its stack holds the document and two entries for each level. */
 const MAX_STACK = 2 * MAX_DEPTH + 2;
@@ -28,6 +43,7 @@ const MAX_ALIAS_NODES = 200_000;
 
 const TOO_DEEP = `The text nests deeper than ${MAX_DEPTH} levels.`;
 const TOO_MANY = `The text has more than ${MAX_LEXEMES} tokens in one piece. Write the workflow in block style, one step an entry.`;
+const VALUE_AS_ANCHOR = 'This value is not quoted, so YAML reads its & as an anchor.';
 
 /** A value such as a schedule or a wildcard, whose star no anchor's name follows. */
 const STAR_VALUE = /\*(?<=(?:^|[:-] |[[,]) *\*)(?![\w-])/;
@@ -54,6 +70,7 @@ export class FullReader {
   readonly #anchors = new Map<string, TreeNode>();
   readonly #reportedLimits = new Set<string>();
   #aliasNodes = 0;
+  #text = '';
   #base = 0;
 
   constructor(origin: Origin, findings: Findings) {
@@ -64,6 +81,7 @@ export class FullReader {
   /** `base` is the text's offset in the file. Null: an error was reported. */
   read(text: string, base: number): TreeNode | null {
     const before = this.#findings.reports;
+    this.#text = text;
     this.#base = base;
     const root = this.#compose(text);
     const tree = root && this.#convert(root);
@@ -108,8 +126,7 @@ export class FullReader {
   }
 
   #syntaxError(text: string, offset: number, code: string, message: string): null {
-    if (code === 'TAG_RESOLVE_FAILED')
-      return this.#invalid('This tag is not accepted.', this.#at(offset), quoteHint('!'));
+    if (code === 'TAG_RESOLVE_FAILED') return this.#unquotedSign('!', 'This tag is not accepted.', this.#at(offset));
     // After a colon the library repeats the text, which may be a password that lacks its quotes.
     const [summary = ''] = message.split(/\n|(?<=\w): /, 1);
     const detail = /[.!?]$/.test(summary) ? summary : `${summary}.`;
@@ -139,6 +156,7 @@ export class FullReader {
     if (isAlias(node)) return this.#resolveAlias(node.source, place) ?? scalarNode(null, place);
     if (node.tag !== undefined && !JSON_TAGS.includes(node.tag))
       this.#invalid(`The tag ${node.tag.replace(TAG_PREFIX, '!!')} is not accepted.`, place);
+    if (isScalar(node) && node.source === '' && node.type === 'PLAIN') this.#checkEmpty(node, place);
     let tree: TreeNode;
     if (isMap(node)) tree = this.#convertMap(node.items, place);
     else if (isSeq(node)) tree = this.#convertList(node.items, place);
@@ -146,6 +164,17 @@ export class FullReader {
     // Registered only now: an alias inside its own anchor finds nothing and is refused.
     if (node.anchor !== undefined) this.#anchors.set(node.anchor, tree);
     return tree;
+  }
+
+  /** An unquoted value such as `&abc` or `#abc` would silently be null. */
+  #checkEmpty(node: Scalar, place: SourceLocation): void {
+    if (this.#hasUnusedAnchor(node)) this.#unquotedSign('&', VALUE_AS_ANCHOR, place);
+    else if (isValueAsComment(this.#text, place.offset - this.#base))
+      this.#unquotedSign('#', 'This value is not quoted, so YAML reads it as a comment.', place);
+  }
+
+  #hasUnusedAnchor({ anchor }: Scalar): boolean {
+    return anchor !== undefined && !this.#origin.includes(`*${anchor}`);
   }
 
   #convertList(nodes: readonly unknown[], place: SourceLocation): TreeNode {
@@ -173,6 +202,9 @@ export class FullReader {
         this.#invalid(detail, keyPlace, 'write `key: value`, with a space after the colon');
         break;
       }
+      // A passphrase such as `&abc def` would lose its first word.
+      if (hasPlainValue(pair) && pair.value.source && this.#hasUnusedAnchor(pair.value) && hasSecret(pair, pairs))
+        this.#unquotedSign('&', VALUE_AS_ANCHOR, keyPlace);
       const key = this.#keyOf(pair, keyPlace);
       if (key === null) continue;
       const value = pair.value === null ? scalarNode(null, keyPlace) : this.#convert(pair.value);
@@ -194,7 +226,7 @@ export class FullReader {
 
   #resolveAlias(name: string, place: SourceLocation): TreeNode | null {
     const target = this.#anchors.get(name);
-    if (!target) return this.#invalid('This alias refers to no anchor that ends before it.', place, quoteHint('*'));
+    if (!target) return this.#unquotedSign('*', 'This alias refers to no anchor that ends before it.', place);
     this.#aliasNodes += target.size;
     if (this.#aliasNodes <= MAX_ALIAS_NODES) return target;
     return this.#limit(`Aliases expand to more than ${MAX_ALIAS_NODES} nodes.`, place);
@@ -212,6 +244,12 @@ export class FullReader {
 
   #invalid(detail: string, place: SourceLocation, hint: string | null = null): null {
     return this.#findings.add('YAML_INVALID', detail, place, { hint });
+  }
+
+  /** The value may be a password, so its line is not quoted. */
+  #unquotedSign(sign: string, detail: string, place: SourceLocation): null {
+    const source = positionWithoutText(place);
+    return this.#findings.add('YAML_INVALID', detail, null, { source, hint: quoteHint(sign) });
   }
 
   #unquotedTemplate(place: SourceLocation): null {

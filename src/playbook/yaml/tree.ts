@@ -15,6 +15,10 @@ export class Origin {
     for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) this.#starts.push(at + 1);
   }
 
+  includes(part: string): boolean {
+    return this.#text.includes(part);
+  }
+
   position(offset: number): SourcePosition {
     let low = 0;
     let high = this.#starts.length - 1;
@@ -73,6 +77,12 @@ export function positionOf(place: SourceLocation): SourcePosition {
   return place.origin.position(place.offset);
 }
 
+/** An error at this position quotes no line of the file. */
+export function positionWithoutText(place: SourceLocation): SourcePosition {
+  const { file, line, column } = positionOf(place);
+  return { file, line, column };
+}
+
 export function positionText(place: SourceLocation): string {
   const { file, line, column } = positionOf(place);
   return `${file}:${line}:${column}`;
@@ -129,6 +139,8 @@ export function describeValue(value: Json): string {
   if (value === null) return 'nothing';
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping';
   if (typeof value !== 'string') return String(value);
+  // It may be the text of a file under `files`, such as a .env file or a token.
+  if (/\n|\w ?=/.test(value)) return 'a string';
   return `the string ${JSON.stringify(value.length <= 60 ? value : `${value.slice(0, 60)}...`)}`;
 }
 

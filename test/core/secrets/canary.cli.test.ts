@@ -87,7 +87,7 @@ it.each([
 it('does not quote a malformed --set of a secret', async () => {
   const { run, write, leaks } = await openWatched();
   write([service({})]);
-  expect((await run('plan', 'playbook.yaml', '--set', `db_password=*${CANARY}`)).text).toContain('not valid YAML');
+  expect((await run('plan', 'playbook.yaml', '--set', `db_password=@${CANARY}`)).text).toContain('not valid YAML');
   expect(leaks()).toEqual([]);
 });
 

@@ -13,7 +13,7 @@ function plan(files: Record<string, string | Buffer>, ...flags: string[]) {
 }
 const edited = (from: string, to: string) => plan({ 'p.yaml': FOLDER_PLAYBOOK.replace(from, to) });
 
-test.each(['x #1 y', '#1', '&co ltd', '! now'])('--set keeps the text %j whole', async (text) => {
+test.each(['x #1 y', '#1', '&co ltd', '! now', '*now'])('--set keeps the text %j whole', async (text) => {
   expect((await plan({}, '--set', `name=${text}`)).stderr).toContain(`"${text}"`);
 });
 
