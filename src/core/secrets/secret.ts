@@ -2,6 +2,7 @@ import { type Diagnostic, DiagnosticError } from '../diagnostics.ts';
 import { Decimal } from '../values/decimal.ts';
 import { isHidden, REDACTED } from '../values/redaction-marks.ts';
 import { isUnknown, type Json, MARKS, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
+import type { PublicText } from './public-text.ts';
 
 /**
  * The name in `Secret.sources` for a secret that is written out in a playbook, a data file, `--workload` or `--set`.
@@ -11,11 +12,19 @@ export const WRITTEN = 'the playbook or its variables';
 /** The name in `Secret.sources` for a value that a state of Terraform's hides. */
 export const STORED = "Terraform's state";
 
+/** The name in `Secret.sources` for a result that is not known yet, while a secret's public text is worked out. */
+export const UNKNOWN_RESULT = 'an unknown result';
+
+/** Starts the name of an environment variable in `Secret.sources`. */
+export const ENV = 'env.';
+
 interface SecretOrigin {
   readonly sources: readonly string[];
   readonly refs?: readonly Reference[];
   readonly required?: readonly Reference[];
   readonly form?: string | null;
+  readonly publicText?: (() => PublicText) | undefined;
+  readonly isShown?: boolean;
   readonly whyMissing?: Diagnostic | null;
   readonly isByForm?: boolean;
   readonly [MARKS]?: SecretMarks | undefined;
@@ -44,6 +53,10 @@ export class Secret {
    * notices an edit of the string without reading the payload. Otherwise null.
    */
   readonly form: string | null;
+  /** Until the loader has taken the secret out of a step's input, the text may have secrets that are written out. */
+  readonly publicText: () => PublicText;
+  /** A plan shows the public text, because its only secrets are variables that nothing marks as such. */
+  readonly isShown: boolean;
   /** Set for a version's payload whose variable this run lacks: the error of any attempt to send it. */
   readonly whyMissing: Diagnostic | null;
   /** Only its form makes this value with results a secret. A stored fact may lack its sources. */
@@ -58,6 +71,8 @@ export class Secret {
     this.refs = refs;
     this.required = required;
     this.form = form;
+    this.publicText = origin.publicText ?? (() => [{ expression: this.sources.join(', ') }]);
+    this.isShown = origin.isShown ?? false;
     this.whyMissing = whyMissing;
     this.isByForm = isByForm;
     this[MARKS] = origin[MARKS];
@@ -91,6 +106,11 @@ export class Secret {
     const secret = this.with({});
     secret.#results = results;
     return secret;
+  }
+
+  /** The names of the environment variables among its sources. */
+  get variables(): readonly string[] {
+    return variablesIn(this.sources);
   }
 
   get isLookAlike(): boolean {
@@ -130,6 +150,10 @@ export class Secret {
   toString(): string {
     return REDACTED;
   }
+}
+
+export function variablesIn(sources: readonly string[]): readonly string[] {
+  return sources.flatMap((source) => (source.startsWith(ENV) ? source.slice(ENV.length) : []));
 }
 
 /** A step's secrets, by the dotted path at which the step's input has `***redacted***` in place of each. */

@@ -37,6 +37,7 @@ import { fingerprintOf, piecesOf, readPaths, requiredResults, valueSoFar } from 
 import { asLoopResult, follow, Missing, type Path, readerOf } from '../template/path-lookup.ts';
 import { awaitedBy, isPending, NeedsResult } from '../template/pending-values.ts';
 import { holdsSecret, markedSources, revealed, secretFiltersIn, sourcesIn } from '../template/secret-propagation.ts';
+import { waitingSecretText } from './waiting-secret-text.ts';
 
 export interface ResolvedReference {
   readonly reference: Reference;
@@ -171,13 +172,18 @@ export function defer(deferral: Deferral): Rendered {
     return deferred(new MarkedTemplate({ deferral, outline }, origin, later, () => shownPieces(deferral)), refs);
   }
   // The filter `secret` may hide any of the template's parts.
-  const publicText = refs.some(({ isIssued }) => isIssued) ? withoutStepNames(text) : text;
-  const publicParts = marked.length > 0 ? null : [publicText, variables];
+  const written = refs.some(({ isIssued }) => isIssued) ? withoutStepNames(text) : text;
+  const publicParts = marked.length > 0 ? null : [written, variables];
+  const lookup: Scope['lookup'] = (name, path) => {
+    const resolved = steps?.resolve(name, path);
+    return resolved ? (resolved.declared ?? pendingResult(resolved)) : scope.lookup(name, path);
+  };
+  const publicText = lazily(() => waitingSecretText(template, { ...scope, lookup }));
   const hidden = awaitedBy(
     readPaths({ parts: template.parts.flatMap(secretFiltersIn), whole: false }, () => true, scope),
   );
   return lateSecret(
-    { sources, refs: withSecretMarks(refs, marksInside ? refs : hidden), required, publicParts },
+    { sources, refs: withSecretMarks(refs, marksInside ? refs : hidden), required, publicText, publicParts },
     (results) => {
       const value = later(results);
       if (value !== OMITTED) return value;

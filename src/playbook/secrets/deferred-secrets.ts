@@ -17,6 +17,7 @@ import {
   type Value,
   withMarks,
 } from '../../core/values/value.ts';
+import { publicTextOf } from '../template/secret-operations.ts';
 
 export function sourceOfResult({ address, path }: Reference): string {
   return `steps.${address}.${path}`;
@@ -24,17 +25,20 @@ export function sourceOfResult({ address, path }: Reference): string {
 
 /** `publicParts` are all that decides the value besides `refs` and other secrets. */
 export function lateSecret(
-  origin: Pick<Secret, 'sources' | 'refs' | 'required'> & { readonly publicParts: Rendered },
+  origin: Pick<Secret, 'sources' | 'refs' | 'required' | 'publicText'> & { readonly publicParts: Rendered },
   read: (results: ReferenceLookup) => Json | undefined,
 ): Secret {
-  const { sources, refs, required, publicParts } = origin;
+  const { sources, refs, required, publicText, publicParts } = origin;
   const payloads = refs.filter(({ isPayload }) => isPayload).map(sourceOfResult);
   const form =
     payloads.length === 0 || publicParts === null
       ? null
       : sha256Hex(JSON.stringify(mapLeaves(publicParts, formOf))).slice(0, 12);
   const marked = refs.filter(({ isSecret }) => isSecret);
-  return new Secret({ sources: [...sources, ...payloads], refs: withSecretMarks(refs, marked), required, form }, read);
+  return new Secret(
+    { sources: [...sources, ...payloads], refs: withSecretMarks(refs, marked), required, form, publicText },
+    read,
+  );
 }
 
 /** The public text of a value that a module was given. It has no address, so that a step can be renamed. */
@@ -51,7 +55,8 @@ function textsOf({ parts }: Unknown): readonly (string | null)[] {
 export function secretOfUnknown(unknown: Unknown, sources: readonly string[] = []): Secret {
   const texts = textsOf(unknown);
   const publicParts = texts.some(Boolean) ? texts : null;
-  return lateSecret({ sources, refs: unknown.refs, required: requiredBy(unknown), publicParts }, (results) => {
+  const origin = { sources, refs: unknown.refs, required: requiredBy(unknown), publicParts };
+  return lateSecret({ ...origin, publicText: () => publicTextOf(unknown) }, (results) => {
     const value = resolveValue(unknown, results, (template) => template.evaluate(results));
     return isKnown(value) ? value : undefined;
   });

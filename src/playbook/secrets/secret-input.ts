@@ -1,4 +1,12 @@
 import { compareText } from '../../core/graph.ts';
+import { hideAt } from '../../core/secrets/env-and-header-values.ts';
+import {
+  BLANKED_LITERAL,
+  hasLiteral,
+  type PublicText,
+  withoutLiterals,
+  withoutSecretWords,
+} from '../../core/secrets/public-text.ts';
 import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
 import { hasSecretForm, isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
@@ -7,7 +15,7 @@ import type { Step } from '../../core/steps/step.ts';
 import { eachLeaf, isPosition, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
 import { NO_SECRET, PLAIN_WORD } from '../../core/values/readable-unknowns.ts';
 import { isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
-import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
+import { isUnknown, type Json, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import { sampleOf } from '../render/deferred-templates.ts';
 import type { ExposedEnv } from '../render/environment-variables.ts';
 import type { Renderer } from '../render/render.ts';
@@ -74,8 +82,21 @@ export class SecretInput {
         nodeAt(node, keys),
         'give it a value, or leave it out',
       );
-    this.#secrets.set(keys.join('.'), secret);
+    const text = this.#publicText(secret, keys);
+    this.#secrets.set(keys.join('.'), secret.with({ publicText: () => text }));
     return REDACTED;
+  }
+
+  #publicText(secret: Secret, keys: Keys): PublicText {
+    // An argument such as `--password=x --safe` names its secret itself, and is not one as a whole.
+    const others = hideAt(this.#input as Json, [{ keys }]);
+    const isWhole = this.#isSecretPlace(others, keys);
+    if (memberAt(this.#input, keys) instanceof Secret || secret.refs.length > 0) {
+      const text = withoutLiterals(secret.publicText());
+      return isWhole ? withoutSecretWords(text) : text;
+    }
+    const literal = withoutLiterals([String(secret.reveal())]);
+    return isWhole || !hasLiteral(literal) ? [BLANKED_LITERAL] : literal;
   }
 
   /** Null if the value is public, or is a literal that the kind will refuse. */

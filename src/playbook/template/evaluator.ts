@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { isCollection, type Rendered, Secret, UNKNOWN_RESULT } from '../../core/secrets/secret.ts';
 import { isUnknown, OMITTED, type Reference, unknownOf, type Value } from '../../core/values/value.ts';
 import { isRenderedMap } from './combine-filter.ts';
 import { compileFile, type Template } from './compiler.ts';
@@ -15,6 +15,7 @@ import { leavesPendingUnread, READS_OUTLINE } from './partly-known-collections.t
 import { SkippedResult } from './passed-template-text.ts';
 import { follow, Lacking, loopResultsIn, Missing, type Path, type Segment, withPaidHint } from './path-lookup.ts';
 import { awaitedBy, isPending, NeedsResult } from './pending-values.ts';
+import { byCondition, byFilter, byOperator, JOINING } from './secret-operations.ts';
 import {
   derive,
   holdsSecret,
@@ -89,8 +90,11 @@ function evaluate(expression: Expression, scope: Scope): Operand {
     case 'map':
       return mapLiteral(expression.entries, scope);
     case 'unary':
-      return derive(`\`${expression.operator}\``, [known(evaluate(expression.operand, scope))], scope.budget, (value) =>
-        unary(expression.operator, value),
+      return derive(
+        byOperator(expression.operator),
+        [known(evaluate(expression.operand, scope))],
+        scope.budget,
+        (value) => unary(expression.operator, value),
       );
     case 'binary':
       return binary(expression, scope);
@@ -129,7 +133,7 @@ export function unlessSkipped<T>(read: () => T): T | Missing {
 function test(expression: Of<'test'>, scope: Scope): boolean {
   const read = () => evaluate(expression.operand, scope);
   const probe = () => (scope.probe ? scope.probe(read) : read());
-  const operand = expression.test === 'defined' ? unlessSkipped(probe) : read();
+  const operand = present(expression.test === 'defined' ? unlessSkipped(probe) : read());
   if (isPending(operand)) {
     if (isGiven(expression.operand)) return expression.test === 'defined';
     throw new NeedsResult();
@@ -143,10 +147,30 @@ function choose(operand: Operand, scope: Scope, branch: (holds: boolean) => Oper
   const condition = outlined(operand);
   if (!(condition instanceof Secret)) return branch(truthy(condition));
   const plain = revealed(condition);
-  if (plain === undefined && scope.isTracing !== true) return condition;
-  const chosen = branch(truthy(plain ?? null));
-  if (chosen instanceof Missing || scope.isTracing === true) return chosen;
-  return derive('A condition', [known(chosen), condition], scope.budget, (value) => value);
+  const holds = truthy(plain ?? null);
+  if (scope.isTracing === true) return branch(holds);
+  const chosen = plain === undefined ? condition : branch(holds);
+  if (chosen instanceof Missing) return chosen;
+  const branches = [true, false].map((side) =>
+    plain !== undefined && side === holds ? chosen : (unlessUndecided(() => known(branch(side))) ?? null),
+  );
+  return derive(byCondition(condition, branches), [known(chosen), condition], scope.budget, (value) => value);
+}
+
+/** Undefined if the read fails, or must compute with a result. */
+export function unlessUndecided<T>(read: () => T): T | undefined {
+  try {
+    return unlessFailing(read);
+  } catch (error) {
+    if (error instanceof NeedsResult) return undefined;
+    throw error;
+  }
+}
+
+/** Throws NeedsResult for the stand-in of a result, which may turn out to be missing or null. */
+function present<T extends Operand>(operand: T): T {
+  if (operand instanceof Secret && operand.sources.includes(UNKNOWN_RESULT)) throw new NeedsResult();
+  return operand;
 }
 
 type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }>;
@@ -269,7 +293,7 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
   const apply = (a: Known, b: Known) => operatorNamed(operator)(a, b, scope.budget);
   const readsOnlyKeys = operator.endsWith('in') && isCollection(second) && !Array.isArray(second);
   if (readsOnlyKeys && typeof first === 'string') return apply(first, second);
-  return derive(`\`${operator}\``, [first, known(second)], scope.budget, apply);
+  return derive(byOperator(operator), [first, known(second)], scope.budget, apply);
 }
 
 /** Joins values into a string. References become parts of an unknown string. */
@@ -277,9 +301,7 @@ function concatenate(values: readonly Rendered[], scope: Scope): Rendered {
   const { budget } = scope;
   scope.noteJoined?.(values);
   if (values.some(holdsSecret))
-    return derive('Joining strings', values.map(known), budget, (...plain) =>
-      plain.map((part) => toText(part, budget)).join(''),
-    );
+    return derive(JOINING, values.map(known), budget, (...plain) => plain.map((part) => toText(part, budget)).join(''));
   const parts: (string | Reference)[] = [];
   for (const value of values as readonly Value[]) {
     if (!isUnknown(value)) addPart(parts, toText(known(value) as Known, budget));
@@ -322,7 +344,7 @@ function render(expression: Of<'render'>, scope: Scope): Rendered {
   const [text, variables] = [known(evaluate(expression.text, scope)), outlined(evaluate(expression.variables, scope))];
   if (!(text instanceof Secret || variables instanceof Secret)) return fill(text, variables, noteAttribute);
   return derive(
-    'The filter render',
+    byFilter('render'),
     [text, known(variables)],
     budget,
     (plain, given) => revealed(fill(plain, given)) ?? null,
@@ -362,7 +384,7 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
     if (warning !== null) scope.noteAttribute?.({ attribute: '| hash', warning });
     return result;
   }
-  return derive(`The filter ${name}`, operands.map(known), scope.budget, (plain, ...rest) =>
+  return derive(byFilter(name, [...args.keys()]), operands.map(known), scope.budget, (plain, ...rest) =>
     apply(plain, new Map([...args.keys()].map((key, index) => [key, rest[index] ?? null])), scope.budget),
   );
 }
@@ -397,7 +419,7 @@ function ternary({ operand, args }: Of<'filter'>, scope: Scope): Operand {
 }
 
 function withDefault({ operand: expression, args }: Of<'filter'>, scope: Scope): Operand {
-  const operand = unlessSkipped(() => evaluate(expression, scope));
+  const operand = present(unlessSkipped(() => evaluate(expression, scope)));
   const bound = bindArguments(['default_value', 'boolean'], args.positional, args.named);
   const [fallback, emptyToo] = [bound.get('default_value'), bound.get('boolean')];
   const replacement = () => (fallback === undefined ? '' : evaluate(fallback, scope));

@@ -14,7 +14,7 @@ import {
 import { membersOf } from './collect-leaves.ts';
 import type { Template } from './compiler.ts';
 import type { Budget } from './cost-budget.ts';
-import { defined, evaluateTemplate, member, rootOf, type Scope, unlessSkipped } from './evaluator.ts';
+import { defined, evaluateTemplate, member, rootOf, type Scope, unlessSkipped, unlessUndecided } from './evaluator.ts';
 import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
 import { NeedsResult } from './pending-values.ts';
 
@@ -97,12 +97,7 @@ export function evaluateKnownParts(template: Template, scope: Scope): void {
 
 /** Undefined if the expression fails, or must compute with a result. */
 export function valueSoFar(expression: Expression, scope: Scope): Rendered | undefined {
-  try {
-    return unlessFailing(() => evaluateTemplate({ parts: [expression], whole: true }, scope));
-  } catch (error) {
-    if (error instanceof NeedsResult) return undefined;
-    throw error;
-  }
+  return unlessUndecided(() => evaluateTemplate({ parts: [expression], whole: true }, scope));
 }
 
 /** The pieces of a string that waits for a result. Null stands for a piece that is more than a text or a path. */

@@ -9,6 +9,7 @@ import { invalid, type Mistake } from './expression.ts';
 import { isKnownMap, type Known, type KnownMap } from './known-values.ts';
 import { SURROGATE, typeName } from './operators.ts';
 import { isPending, NeedsResult } from './pending-values.ts';
+import { blankFor } from './secret-operations.ts';
 import { revealed, secretOf } from './secret-propagation.ts';
 import { memberCount, PARSING, PER_KEY } from './value-size.ts';
 
@@ -126,7 +127,8 @@ function followSecret(secret: Secret, path: Path): Rendered | Missing {
     if (typeof plain === 'string' && typeof path[0] === 'number') throw invalid(`The ${lack}.`, 'use a slice');
     return new Missing(`the ${lack}`);
   }
-  return secretOf(plain === undefined ? plain : descendantOf(plain, path), ...secret.sources);
+  const publicText = () => [blankFor([secret], ([whole]) => `${whole}.${formatPath(path)}`)];
+  return secretOf(plain === undefined ? plain : descendantOf(plain, path), ...secret.sources).with({ publicText });
 }
 
 function missing(value: Known, key: Segment, where: string, place: SourceLocation | null): Missing {

@@ -1,5 +1,6 @@
 // Whatever a template computes from a secret is a secret.
 
+import { printedText } from '../../core/secrets/public-text.ts';
 import { isCollection, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
 import { mapLeaves, memberAt } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
@@ -8,6 +9,8 @@ import { gatherer } from './collect-leaves.ts';
 import type { Budget } from './cost-budget.ts';
 import { type Expression, partsOf, TemplateError } from './expression.ts';
 import { type Known, withoutDecimals } from './known-values.ts';
+import type { Operation } from './secret-operations.ts';
+import { PARSING } from './value-size.ts';
 
 const NONE: readonly Secret[] = [];
 
@@ -44,7 +47,7 @@ export function revealed(value: Rendered): Known | undefined {
 
 /** Computes with known operands. If one holds a secret, the result is a secret, and an error quotes no value. */
 export function derive(
-  what: string,
+  operation: Operation,
   operands: readonly Rendered[],
   budget: Budget,
   compute: (...plain: Known[]) => Known,
@@ -53,12 +56,15 @@ export function derive(
   budget.readWhole(operands);
   const sources = sourcesIn(operands);
   const plain = revealed(operands);
+  const text = operation.publicText(operands);
+  // The text can double with each operation, while the value stays as short as a hash.
+  budget.read(PARSING * printedText(text).length);
   try {
-    return secretOf(Array.isArray(plain) ? compute(...plain) : undefined, ...sources);
+    return secretOf(Array.isArray(plain) ? compute(...plain) : undefined, ...sources).with({ publicText: () => text });
   } catch (error) {
     if (!(error instanceof TemplateError) || error.code === 'TEMPLATE_LIMIT') throw error;
     const hint = 'try the expression with a made-up value in `infra console` to see why';
-    throw new TemplateError(error.code, `${what} fails on the secret from ${sources.join(', ')}.`, hint);
+    throw new TemplateError(error.code, `${operation.name} fails on the secret from ${sources.join(', ')}.`, hint);
   }
 }
 
@@ -120,13 +126,13 @@ export function isSecretFilter(expression: Expression): boolean {
 }
 
 function sourcesOf(operand: Expression): readonly string[] {
-  const variables = variablesIn(operand);
+  const variables = pathsIn(operand);
   return variables.length > 0 ? variables : [WRITTEN];
 }
 
-function variablesIn(expression: Expression): readonly string[] {
+function pathsIn(expression: Expression): readonly string[] {
   if (expression.kind === 'name') return [expression.name];
-  if (expression.kind !== 'member') return partsOf(expression).flatMap(variablesIn);
+  if (expression.kind !== 'member') return partsOf(expression).flatMap(pathsIn);
   const { object, property } = expression;
-  return variablesIn(object).map((path) => `${path}.${property.kind === 'literal' ? property.value : '*'}`);
+  return pathsIn(object).map((path) => `${path}.${property.kind === 'literal' ? property.value : '*'}`);
 }

@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import { expectExit, stepAt } from '../../support/cloud/google.ts';
+import { google, yamlText } from '../../support/cloud/playbooks.ts';
+import { PROJECT } from '../../support/cloud/resources.ts';
+import { openWatched, service } from '../../support/scenes/secrets.ts';
+
+const OTHERS = [
+  google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` }),
+  google('account', 'iam.serviceAccounts.ensure', { project: 'acme-logs', name: 'runner' }),
+  google('store', 'secretmanager.secrets.ensure', { name: `${PROJECT}/secrets/db`, replication: { automatic: {} } }),
+  google('made', 'secretmanager.secrets.versions.ensure', {
+    secret: `${PROJECT}/secrets/db`,
+    generate: { length: 32 },
+  }),
+];
+const RESULT = 'steps.account.resource.uniqueId';
+
+/** The digests of a service whose variable has the template, with each of the words in place of `WORD`. */
+async function digestsWith(name, template, words) {
+  const { cloud, plan } = await openWatched();
+  const digests = [];
+  for (const word of words) {
+    const workflow = [...OTHERS, service({ [name]: template.replace(/\bWORD/, word) })];
+    const head = { apiVersion: 'infra/v1', metadata: { name: 'shop' }, defaults: { ...cloud.defaults, stack: 'prod' } };
+    cloud.writeText('start.sh', `#!/bin/sh\nrun ${word} {{ token }} {{ id }}\n`);
+    cloud.writeText('playbook.yaml', yamlText({ ...head, files: { start: 'start.sh' }, workload: { word }, workflow }));
+    const planned = await plan();
+    expect(planned.digest, JSON.stringify(planned)).toBeTypeOf('string');
+    expect(stepAt(planned, 'web').desired.template.containers[0].env[0].value).toBe('***redacted***');
+    digests.push(planned.digest);
+  }
+  return digests;
+}
+
+test.each([
+  ['COMMAND', 'run --WORD {{ env.DB_PASSWORD }}'],
+  ['COMMAND', 'run --WORD {{ env.PLAIN | secret }}'],
+  ['COMMAND', 'run --{{ workload.word }} {{ env.DB_PASSWORD }}'],
+  ['COMMAND', "{{ ('run --WORD ' ~ env.DB_PASSWORD) | b64encode }}"],
+  ['COMMAND', "{{ {'mode': 'WORD', 'login': env.DB_PASSWORD} | tojson }}"],
+  ['COMMAND', "{{ env.DB_PASSWORD | replace('a', 'WORD') }}"],
+  ['COMMAND', "{{ 'run --WORD' if env.DB_PASSWORD == 'x' else 'stop' }}"],
+  ['COMMAND', "{{ 'stop' if env.DB_PASSWORD == 'x' else 'run --WORD' }}"],
+  ['COMMAND', 'run --WORD {{ steps.made.value }}'],
+  ['COMMAND', `run --WORD {{ env.PLAIN | secret }} {{ ${RESULT} }}`],
+  ['COMMAND', `run --{{ workload.word }} {{ env.DB_PASSWORD }} {{ ${RESULT} | upper }}`],
+  ['COMMAND', `run {{ env.DB_PASSWORD }} {{ ${RESULT} | default('WORD') }}`],
+  ['COMMAND', `run {{ env.DB_PASSWORD }} {{ 'WORD' if ${RESULT} is defined else '' }}`],
+  ['COMMAND', `run {{ env.DB_PASSWORD }} {{ 'WORD' if ${RESULT} == '1' else '' }}`],
+  ['COMMAND', `{{ files.start | render({'token': env.DB_PASSWORD, 'id': ${RESULT}}) }}`],
+  ['DATABASE', 'postgres://app:hunter2@WORD/shop'],
+  ['DATABASE', 'postgres://app:hunter2@WORD/{{ env.DB_PASSWORD }}'],
+  ['DATABASE', `postgres://app:hunter2@{{ ${RESULT} }}/WORD`],
+  ['API_TOKEN', 'WORD {{ env.DB_PASSWORD }}'],
+])('covers the text around a secret in %s: %s', async (name, template) => {
+  const [first, again, edited] = await digestsWith(name, template, ['safe', 'safe', 'wipe']);
+  expect(again).toBe(first);
+  expect(edited).not.toBe(first);
+});
+
+test.each([
+  ['API_TOKEN', 'WORD'],
+  ['API_TOKEN', 'WORD-{{ env.DB_PASSWORD }}'],
+  ['API_TOKEN', "{{ ('WORD' ~ env.DB_PASSWORD) | hash }}"],
+  ['COMMAND', "run {{ 'WORD' | secret }}"],
+  ['COMMAND', `run {{ 'WORD' | secret }} {{ ${RESULT} }}`],
+  ['COMMAND', "{{ {'password': 'WORD', 'login': env.DB_PASSWORD} | tojson }}"],
+  ['DATABASE', 'postgres://app:WORD@db/shop'],
+  ['DATABASE', 'postgres://app:{{ workload.word }}@db/shop'],
+  ['DATABASE', 'postgres://app:WORD@db/{{ env.DB_PASSWORD }}'],
+  ['DATABASE', 'postgres://app:WORD{{ env.DB_PASSWORD }}@db/shop'],
+  ['DATABASE', `postgres://app:WORD@{{ ${RESULT} }}/shop`],
+  ['DATABASE', "{{ ('postgres://app:WORD@db/' ~ env.DB_PASSWORD) | b64encode }}"],
+])('covers no part of a secret that is written out in %s: %s', async (name, template) => {
+  const [first, edited] = await digestsWith(name, template, ['hunter2', 'Other9word']);
+  expect(edited).toBe(first);
+});
+
+test("covers a variable's name, and not its value", async () => {
+  const { write, plan, env } = await openWatched();
+  write([service({ COMMAND: "{{ 'run' if env.DB_PASSWORD == 'x' else 'stop' }} {{ env.PLAIN | secret }}" })]);
+  const { digest } = await plan();
+  Object.assign(env, { DB_PASSWORD: 'x', PLAIN: 'another' });
+  expect((await plan()).digest).toBe(digest);
+  write([service({ API_TOKEN: '{{ env.PLAIN }}' })]);
+  const ofOne = (await plan()).digest;
+  write([service({ API_TOKEN: '{{ env.DB_PASSWORD }}' })]);
+  expect((await plan()).digest).not.toBe(ofOne);
+});
+
+test('an edit around a secret after the review is refused, and the refusal names its field', async () => {
+  const { cloud, write, plan, run, leaks } = await openWatched();
+  write([service({}, { args: ['run --safe {{ env.DB_PASSWORD }}'] })]);
+  const { digest } = await plan();
+  write([service({}, { args: ['run --wipe {{ env.DB_PASSWORD }}'] })]);
+  const refused = await run('apply', 'playbook.yaml', '--confirm', digest);
+  expectExit(refused, 5);
+  expect(refused.text).toContain('around_secret.template.containers[app].args[0]');
+  expect(JSON.stringify(cloud.emulator.requests)).not.toContain('--wipe');
+  expect(leaks()).toEqual([]);
+});
