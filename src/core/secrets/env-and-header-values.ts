@@ -15,7 +15,7 @@ import {
 import { holdsHidden, REDACTED } from '../values/redaction-marks.ts';
 import { type Json, once } from '../values/value.ts';
 import type { Rendered } from './secret.ts';
-import { PAIR_VALUE } from './secret-keys.ts';
+import { PAIR_VALUE } from './secret-words.ts';
 
 /** The names of the fields that hold named values, either as a map or as a list of name-value pairs. */
 const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;

@@ -1,8 +1,8 @@
 // The keys of `for_each` in Terraform's addresses. A key may have a URL, a path or a query with a token.
 
 import { countMarks, REDACTED } from '../values/redaction-marks.ts';
-import { isCredentialText } from './credential-texts.ts';
 import { shownTerm } from './report-filter.ts';
+import { mayBeCredential } from './secret-forms.ts';
 
 /** A block's or a module's name with its key: `push["https://acme.example/in"]`. */
 const KEYED = /(?<![\w-])([\w-]+)\["((?:[^"\\]|\\.)*)"\]/g;
@@ -36,7 +36,7 @@ export function addressBeforeHiddenKey(shown: string): string {
 
 /** A key is often made of several values, so each of its URLs and paths is judged alone. */
 function shownKey(key: string): string {
-  if (!key.includes('://') && (key.startsWith('/') || isCredentialText(key))) return shownTerm(key);
+  if (!key.includes('://') && (key.startsWith('/') || mayBeCredential(key))) return shownTerm(key);
   return key
     .split(URL_IN_KEY)
     .map((part, at) => (at % 2 === 1 ? shownTerm(part) : part.replace(/\S+/g, withShownPath)))

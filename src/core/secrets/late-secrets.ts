@@ -7,7 +7,8 @@ import { isHidden } from '../values/redaction-marks.ts';
 import { isKnown, isUnknown, type Json, type Value, type ValueObject } from '../values/value.ts';
 import { hideAt } from './env-and-header-values.ts';
 import { type Rendered, Secret, type Secrets } from './secret.ts';
-import { hasSecretForm, isSecretLeaf } from './secret-keys.ts';
+import { hasSecretForm } from './secret-forms.ts';
+import { isSecretLeaf } from './secret-keys.ts';
 import { withoutSources } from './secret-sources.ts';
 
 const LATE = "a step's result";

@@ -1,18 +1,14 @@
 // Decides whether a line of a playbook may hold a secret, before an error message quotes that line. It works on the raw
 // text, because a file with an error may not parse.
 import { nearest } from '../text/did-you-mean.ts';
-import { isCredentialText } from './credential-texts.ts';
-import { hasLiteralSecret } from './literal-secrets.ts';
-import { secretWords } from './secret-words.ts';
+import { hasSecretForm, mayBeCredential } from './secret-forms.ts';
 
 /**
  * Words that suggest a secret nearby. A `use` of the user's own module counts too, since it may declare any input
  * secret.
  */
-const SIGN_OF_SECRETS = new RegExp(
-  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name', 'file variable')}(\b|_)|-----BEGIN|\b(sensitive|no_log)["']?\s*:|\buse["']?:(?! *["']?infra/)`,
-  'i',
-);
+const SIGN_OF_SECRETS =
+  /passw(or)?d|passphrase|secret|token|credential|authorization|key|sensitive|(\b|_)(pwd|cookie|(pg|db|ssh|smtp|admin|root)?(pass|pw))(\b|_)|-----BEGIN|\bno_log["']?\s*:|\buse["']?:(?! *["']?infra\/)/i;
 /** Fields such as `authToken` suggest a secret. The key `auth` alone does not: only its contents can. */
 const AUTH_FIELD = /auth[A-Z_]/;
 /**
@@ -32,7 +28,7 @@ function hasSign(text: string): boolean {
   const plain = text.replace(PRODUCT_NAME, '');
   const words = plain.replace(/([a-z\d])([A-Z])/g, '$1 $2');
   if (SIGN_OF_SECRETS.test(plain) || SIGN_OF_SECRETS.test(words) || AUTH_FIELD.test(plain)) return true;
-  return hasMisspeltKey(words) || hasLiteralSecret(text) || [...new Set(text.split(/\s+/))].some(isCredentialText);
+  return hasMisspeltKey(words) || hasSecretForm(text, false) || [...new Set(text.split(/\s+/))].some(mayBeCredential);
 }
 
 /**

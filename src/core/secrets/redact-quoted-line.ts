@@ -4,9 +4,9 @@
 
 import { type Hint, hintText } from '../command-hints.ts';
 import type { Diagnostic } from '../diagnostics.ts';
-import { isCredentialText } from './credential-texts.ts';
 import { isHarmlessMember, mayHoldSecret, outerIndexes } from './line-may-hold-secret.ts';
-import { isNamedLikeSecret } from './secret-keys.ts';
+import { mayBeCredential } from './secret-forms.ts';
+import { isNamedLikeSecret } from './secret-words.ts';
 
 /** A quoted line, split at the position of the error's caret. The strings are not yet escaped for output. */
 export interface SourceLine {
@@ -76,7 +76,7 @@ export function sourceLine(
     isJudged && isParsed && end !== undefined && isHarmlessMember(text.split('\n'), at.line, end);
   const isPublic = (value: WrittenValue) =>
     !isNamedLikeSecret(value.key) &&
-    !isCredentialText(value.text) &&
+    !mayBeCredential(value.text) &&
     (isStructure(value) || isHarmless(value) || quotes(hintText(detail), value.text));
   return cutAt(piecesOf(line, isPublic), at.column - 1);
 }

@@ -1,9 +1,9 @@
 import { REDACTED } from '../values/redaction-marks.ts';
 import { type ExactJson, type Json, once } from '../values/value.ts';
 import { isSecretLeaf } from './secret-keys.ts';
-import { secretWords } from './secret-words.ts';
 
-const SENSITIVE = new RegExp(secretWords('key'));
+/** A digest has a hash in place of the value of such a key, so changing these words changes digests. */
+const SENSITIVE = /password|passwd|secret|token|credential|authorization|apikey|(private|api|access)_key/;
 /** Nothing below these keys is redacted, even under a key that is named like a secret. */
 const PUBLIC_SUBTREES: ReadonlySet<string> = new Set(['labels', 'condition', 'conditions', 'description', 'desc']);
 

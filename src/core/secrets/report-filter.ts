@@ -5,10 +5,10 @@ import { inlineValue } from '../text/inline-value.ts';
 import { elementName, elementsOn, type Keys, withoutPositions } from '../value-paths.ts';
 import { hiddenOption, holdsHiddenSetting, REDACTED } from '../values/redaction-marks.ts';
 import { isJsonObject, type Json, objectOf, textAt } from '../values/value.ts';
-import { isCredentialText } from './credential-texts.ts';
 import { isInArguments, isInNamedValue, isPlainWord, optionOf } from './env-and-header-values.ts';
 import { isHarmless } from './harmless-values.ts';
-import { isNamedLikeSecret } from './secret-keys.ts';
+import { mayBeCredential } from './secret-forms.ts';
+import { isNamedLikeSecret } from './secret-words.ts';
 import { onlyKeyMarks } from './ssh-key-lists.ts';
 import { SSH_ITEMS } from './ssh-keys.ts';
 
@@ -208,7 +208,7 @@ function isPlainPath(path: string): boolean {
 /** A single word, name, path or URL, as a report shows it. */
 export function shownTerm(text: string): string {
   if (text.startsWith('/') && !FULL_NAME.test(text) && !isPlainPath(text)) return REDACTED;
-  const isTerm = TERM.test(text) && text.search(FINGERPRINTS) < 0 && !isCredentialText(text);
+  const isTerm = TERM.test(text) && text.search(FINGERPRINTS) < 0 && !mayBeCredential(text);
   if (isTerm && (!text.includes('://') || LINK_OR_SCOPE.test(text))) return text;
   const [, scheme, host = ''] = URL_PARTS.exec(text) ?? [];
   if (scheme === undefined) return REDACTED;

@@ -1,142 +1,55 @@
-// Decides which values are secret, mostly from the names of their keys. Playbooks, live resources and log rows share
-// these rules.
+// Decides which values of a playbook, a live resource or a log row are secret, by their names and by their forms.
 
 import { elementName, type Keys, mapLeaves, memberAt } from '../value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../values/redaction-marks.ts';
 import { isJsonObject, type Json, listOf, objectOf, once, type Value, type ValueObject } from '../values/value.ts';
+import { namedValueAt } from './env-and-header-values.ts';
 import { isCollection, type Rendered } from './secret.ts';
-import { secretWords } from './secret-words.ts';
+import { hasSecretForm, isSecretArgument, mayBeCredential } from './secret-forms.ts';
+import { isPublicText, isSecretField, isSecretPair, MAY_BE_SECRET, PAIR_VALUE } from './secret-words.ts';
 
-const SECRET_WORD = `\\b([a-z]*${secretWords('word ending')}|${secretWords('word')})`;
-const LAST_WORD = ` ${secretWords('last word')}`;
-const HAS_SECRET_WORD = new RegExp(`${SECRET_WORD}\\b|${LAST_WORD}$|^${secretWords('whole name')}$`);
-const ENDS_WITH_SECRET_WORD = new RegExp(`(${SECRET_WORD}|${LAST_WORD})( string| value| data)?$`);
+/** Fields of Google's APIs that are named like a secret, but only identify something, or name a key or a version. */
+const NAMING_FIELD =
+  /^(authConfig\.authKey|buildConfig\.sourceToken)$|\.(secretVersionFor[A-Z]\w*|(customerManaged|controlPlaneDisk|gkeopsEtcdBackup)EncryptionKey)$/;
+const ADDRESS_NAME = /(^|[_-])(dsn|(web)?hook|conn(ection)?[_-]?str(ing)?)([_-]?ur[il])?$/i;
 
-/**
- * A variable named like `STRIPE_KEY` counts as a credential, unless `OPEN_KEY` knows it as a public key or an
- * identifier.
- */
-const KEY_VARIABLE = /^[A-Z][A-Z\d_]*_KEY$/;
-const OPEN_KEY =
-  /\b(pub|public|publishable|ssh|site|crypto|cmek|partition|sort|primary|routing|ordering|cache|object|tag|label|project|env|stage|team|issue) key$/;
-
-/** Names whose value only names or locates a secret, and is not secret itself: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
-const LOCATES_SECRET = new RegExp(
-  String.raw`\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b${secretWords('kept in a secret')} secret$|\b(kms|secret manager|application credentials)\b`,
-);
-const MOSTLY_A_NAME = new RegExp(String.raw`\b${secretWords('mostly a name')}$`);
-const NEVER_A_NAME = new RegExp(String.raw`\b${secretWords('never a name')}$`);
-/** Names whose value is a setting, and not a secret: `password_encryption`, `TOKEN_TTL`, `pageToken`. */
-const CONFIGURES_SECRET =
-  /\b(ttl|length|size|count|limit|type|mode|policy|encryption|algorithm|issuer|audience|lifetime|expiry|timeout|interval|history|seconds|minutes|days|enabled|revision)$|\b(page|sync|execution) token$/;
-
-/**
- * Fields of Google's APIs that are named like a secret but only identify something. Each is given as
- * `<parent>.<field>`.
- */
-const IDENTIFYING_FIELDS: ReadonlySet<string> = new Set(['authConfig.authKey', 'buildConfig.sourceToken']);
-/**
- * Fields of Google's APIs that hold the name of a KMS key or a secret version, so their value is public in any form.
- */
-const NAMING_FIELD = /^secretVersionFor[A-Z]|^(customerManaged|controlPlaneDisk|gkeopsEtcdBackup)EncryptionKey$/;
-
-const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
-const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
-const URL_PASSWORD = /:\/\/[^\s:/@]*:(?![$%{<])([^\s/@]+)@/;
-const PRIVATE_KEY = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
-/**
- * Matches `password=...` in a one-line connection string. In a string of several lines, those words are mostly code.
- */
-const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=([^\s$%{<'"][^\s;&]*)/i;
-/**
- * A name and a value in one list element: `--db-password=x`, `X-Api-Key: x`. A value such as `$X` does not match,
- * because it only refers to a variable.
- */
-const PAIR_TEXT = /^-{0,2}(\w[\w.-]*)(?:=|: ?)([^$\s].*)$/;
-/** A quick first test that rules out most names, so that they need not be split into words. */
-const MAY_BE_SECRET = new RegExp(`key|${secretWords('word ending', 'word', 'last word', 'whole name')}`, 'i');
-
-export const PAIR_VALUE = /^(values?|stringValue|headerValue)$/;
 /** A list's element and a pair's value may be secret by another name than their key. */
 const mayBeSecretKey = once((key) => MAY_BE_SECRET.test(key) || PAIR_VALUE.test(key) || /^\d/.test(key));
 
-function spacedLowerCase(name: string): string {
-  const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
-  return spaced.replace(/[^a-z]+/g, ' ').trim();
-}
-
-/**
- * Whether the `name` of a variable, header or name-value pair suggests a secret value: `DB_PASSWORD`, `X-Api-Key`,
- * `db-password`. False for a name that only locates or configures a secret, such as `TOKEN_URL` or `TOKEN_TTL`.
- */
-export function isNamedLikeSecret(name: string): boolean {
-  if (!MAY_BE_SECRET.test(name)) return false;
-  const words = spacedLowerCase(name);
-  const isCredential = HAS_SECRET_WORD.test(words) || (KEY_VARIABLE.test(name) && !OPEN_KEY.test(words));
-  return isCredential && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
-}
-
-/**
- * Whether a field of an API, or a key under `workload`, holds a secret. This is narrower than `isNamedLikeSecret`,
- * because there `secret`, `db_secret` and `credential` usually hold a secret's name.
- */
-export function isSecretField(key: string): boolean {
-  if (!isNamedLikeSecret(key)) return false;
-  const words = spacedLowerCase(key);
-  return (MOSTLY_A_NAME.test(words) ? NEVER_A_NAME : ENDS_WITH_SECRET_WORD).test(words);
-}
-
-/**
- * Whether the string is public even under a secret's key: a switch such as `true`, or the name of a secret or KMS key.
- */
-export function isPublicText(text: string): boolean {
-  return SWITCH.test(text) || NAME_OF_SECRET_OR_KEY.test(text);
-}
-
 /**
  * Whether the value at `keys` in `root` is secret by the name that it stands under: its own key (`password: x`), the
- * name of its pair (`{ name: DB_PASSWORD, value: x }`), or for a list's element, the list's key or the name in the
- * element's own text (`--db-password=x`).
+ * name of its pair (`{ name: DB_PASSWORD, value: x }`), or for a list's element, the list's key or its option
+ * (`--db-password=x`, or `--token` before it).
  */
 export function isSecretPlace(root: Rendered, keys: Keys): boolean {
   const key = keys.at(-1) ?? '';
   if (!mayBeSecretKey(key)) return false;
   const above = keys.slice(0, -1);
   const parent = memberAt(root, above);
-  if (Array.isArray(parent)) return isSecretPairText(memberAt(parent, [key])) || isSecretPlace(root, above);
+  const value = memberAt(parent, [key]);
+  if (Array.isArray(parent)) return isSecretArgument(value, parent[Number(key) - 1]) || isSecretPlace(root, above);
   if (PAIR_VALUE.test(key)) {
     const name = elementName(parent) ?? memberAt(parent, ['headerName']);
-    return typeof name === 'string' && isNamedLikeSecret(name);
+    return typeof name === 'string' && isSecretPair(name, value);
   }
-  if (IDENTIFYING_FIELDS.has(`${above.at(-1)}.${key}`) || NAMING_FIELD.test(key)) return false;
+  if (NAMING_FIELD.test(`${above.at(-1)}.${key}`)) return false;
   const isApiField = /^[a-z][a-zA-Z\d]*$/.test(key) && !/(headers|variables|metadata)$/i.test(above.at(-1) ?? '');
-  return isApiField ? isSecretField(key) : isNamedLikeSecret(key);
+  return isApiField ? isSecretField(key) : isSecretPair(key, value);
 }
 
-function isSecretPairText(element: Rendered | undefined): boolean {
-  const [, name = '', value = ''] = (typeof element === 'string' && PAIR_TEXT.exec(element)) || [];
-  return isNamedLikeSecret(name) && name !== 'secret' && !isPublicText(value);
-}
-
-/**
- * Whether `leaf`, the value at `keys` in `root`, is a secret string or number: by the name that it stands under, or by
- * its form, such as a URL with a password. A switch such as `true`, or the resource name of a secret, is public under
- * any name.
- */
+/** Whether `leaf`, the value at `keys` in `root`, is a secret string or number, by its name or by its form. */
 export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
   const text = String(leaf);
   return (isSecretPlace(root, keys) && !isPublicText(text)) || hasSecretForm(text, false);
 }
 
-/** Whether the text is secret under any name: a URL with a password, or as a list's element `--db-password=x`. */
-export function hasSecretForm(text: string, isElement: boolean): boolean {
-  return passwordIn(text) !== undefined || PRIVATE_KEY.test(text) || (isElement && isSecretPairText(text));
-}
-
-/** The password of a URL or a connection string in the text. */
-export function passwordIn(text: string): string | undefined {
-  return (URL_PASSWORD.exec(text) ?? INLINE_PASSWORD.exec(text))?.[1];
+/** Whether an import must not write the value: it is a secret, may be a credential, or has a name like `SENTRY_DSN`. */
+export function isHeldBack(leaf: Rendered, root: Rendered, keys: Keys): boolean {
+  if (isSecretLeaf(leaf, root, keys)) return true;
+  if (typeof leaf !== 'string' || isPublicText(leaf)) return false;
+  const isChannelHook = keys.join('.') === 'labels.url' && String(memberAt(root, ['type'])).startsWith('webhook_');
+  return mayBeCredential(leaf) || isChannelHook || ADDRESS_NAME.test(namedValueAt(root, keys)?.name ?? '');
 }
 
 /**

@@ -1,84 +1,67 @@
-/**
- * The positions in which a word suggests a secret. Names are split into words first: `dbPassword` and `DB_PASSWORD`
- * both become `db password`.
- */
-type WordPosition =
-  /**
-   * Anywhere in a key of a step's input or of a log row. A digest has a hash in place of the value of such a key, so
-   * changing these words changes digests.
-   */
-  | 'key'
-  /** As a word of a name, or as the end of a word: `dbpassword`. */
-  | 'word ending'
-  | 'word'
-  /** As the last word of a name that has several words: `DB_PASS`. */
-  | 'last word'
-  | 'whole name'
-  /** As the last or only word of a variable that fills a machine's file: `PGPASS`. */
-  | 'file variable'
-  /** At the end of a parameter's name in a URL: `?api_key=`. */
-  | 'query'
-  /** As a key of a connection string: `Server=db;Pwd=x`. */
-  | 'connection string'
-  /**
-   * As the whole name (`issued`) or the end of the name (`issued ending`) of an output-only field in which the cloud
-   * returns a credential.
-   */
-  | 'issued'
-  | 'issued ending'
-  /** As the name of a Terraform attribute, for Terraform providers whose schema `infra` does not have. */
-  | 'attribute'
-  /** Anywhere in a playbook's text. An error message then does not quote the values near the word. */
-  | 'sign'
-  /** Just before a final `secret`. The value is then only the name of a secret: `DB_PASSWORD_SECRET`. */
-  | 'kept in a secret'
-  /**
-   * As the last word of an API's field, which then usually holds a secret's name and not its value: `db_credential`.
-   */
-  | 'mostly a name'
-  /** As the end of a field that holds the secret itself, as an exception to `mostly a name`: `clientSecret`. */
-  | 'never a name'
-  /** At the end of a variable's name whose value an import does not write into the playbook: `SENTRY_DSN`. */
-  | 'address';
+// Recognises a secret by the words of its name. `dbPassword` and `DB_PASSWORD` both have the words `db password`.
 
 const KEY_KINDS = 'api|private|secret|access|signing|encryption|license|service|account|master|auth';
+/** These count also as the end of a word: `dbpassword`. */
+const ENDINGS = 'password|passwd|passphrase|secret|token|apikey';
+const SECRET_WORD = String.raw`\b([a-z]*(${ENDINGS})|credentials?|authorization|(${KEY_KINDS}) ?key)`;
+const LAST_WORD = ' (pass|pwd?)';
+const HAS_SECRET_WORD = new RegExp(String.raw`${SECRET_WORD}\b|${LAST_WORD}$|^cookie$`);
+const ENDS_WITH_SECRET_WORD = new RegExp(`(${SECRET_WORD}|${LAST_WORD})( string| value| data)?$`);
+/** A quick first test that rules out most names, so that they need not be split into words. */
+export const MAY_BE_SECRET = /key|pass|pw|secret|token|credential|authorization|cookie/i;
+
+/** A variable named like `STRIPE_KEY` is a credential, unless `OPEN_KEY` knows it as a public key or an identifier. */
+const KEY_VARIABLE = /^[A-Z][A-Z\d_]*_KEY$/;
+const OPEN_KEY =
+  /\b(pub|public|publishable|ssh|site|crypto|cmek|partition|sort|primary|routing|ordering|cache|object|tag|label|project|env|stage|team|issue) key$/;
+/** Names whose value only names or locates a secret: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
+const LOCATES_SECRET =
+  /\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b(password|passphrase|credentials?) secret$|\b(kms|secret manager|application credentials)\b/;
+/** Names whose value is a setting: `password_encryption`, `TOKEN_TTL`, `pageToken`. */
+const CONFIGURES_SECRET =
+  /\b(ttl|length|size|count|limit|type|mode|policy|encryption|algorithm|issuer|audience|lifetime|expiry|timeout|interval|history|seconds|minutes|days|enabled|revision)$|\b(page|sync|execution) token$/;
+const MOSTLY_A_NAME = /\b(secret|credentials?)$/;
+const NEVER_A_NAME = /\b(client|consumer|shared|site|jwt|signing) secret$/;
+/** `ACCESS_TOKEN_SECRET` is a secret, but `GITHUB_TOKEN_SECRET=github-token` names one. So does a Lockbox secret's id. */
+const NAMES_ITS_SECRET = /(token|key)[_-]?secret=(e6q[a-z\d]{17}|([a-z]+[_-])*(token|key)([_-][a-z]+)*)$/i;
+
+const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
+const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
+
+/** The keys under which a name-value pair has its value. */
+export const PAIR_VALUE = /^(values?|stringValue|headerValue)$/;
+
+function spacedLowerCase(name: string): string {
+  const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
+  return spaced.replace(/[^a-z]+/g, ' ').trim();
+}
+
+/** Whether the name of a variable, header or pair suggests a secret value: `DB_PASSWORD`, `X-Api-Key`, `db-password`. */
+export function isNamedLikeSecret(name: string): boolean {
+  if (!MAY_BE_SECRET.test(name)) return false;
+  const words = spacedLowerCase(name);
+  const isCredential = HAS_SECRET_WORD.test(words) || (KEY_VARIABLE.test(name) && !OPEN_KEY.test(words));
+  return isCredential && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
+}
+
+/** Like `isNamedLikeSecret`, for a name whose value may be at hand. */
+export function isSecretPair(name: string, value: unknown): boolean {
+  return (
+    isNamedLikeSecret(name) && !(typeof value === 'string' && NAMES_ITS_SECRET.test(`${name}=${value.slice(0, 80)}`))
+  );
+}
 
 /**
- * The words that suggest a secret, each with the positions in which it does. Each word is a lower-case regular
- * expression.
+ * Whether a field of an API, or a key under `workload`, holds a secret. This is narrower than `isNamedLikeSecret`,
+ * because there `secret`, `db_secret` and `credential` usually hold a secret's name.
  */
-const SECRET_WORDS: Readonly<Record<string, readonly WordPosition[]>> = {
-  password: ['key', 'word ending', 'query', 'connection string', 'issued ending', 'attribute', 'kept in a secret'],
-  passwd: ['key', 'word ending'],
-  passphrase: ['word ending', 'kept in a secret'],
-  pass: ['last word'],
-  '(?:pg|db|ssh|smtp|admin|root)?(?:pass|pw)': ['file variable'],
-  pwd: ['last word', 'query', 'connection string'],
-  pw: ['last word'],
-  secret: ['key', 'word ending', 'query', 'issued', 'mostly a name'],
-  '(?:client|consumer|shared|site|jwt|signing) secret': ['never a name'],
-  token: ['key', 'word ending', 'query', 'issued', 'issued ending', 'kept in a secret'],
-  credential: ['key', 'word', 'query', 'mostly a name', 'kept in a secret'],
-  credentials: ['word', 'issued', 'mostly a name', 'kept in a secret'],
-  authorization: ['key', 'word'],
-  cookie: ['whole name'],
-  apikey: ['key', 'word ending'],
-  '(?:private|api|access)_key': ['key'],
-  [`(?:${KEY_KINDS}) ?key`]: ['word'],
-  '(?:account|sharedaccess|instrumentation)key|sharedaccesssignature': ['connection string'],
-  'clientsecret|clientkey|keystring': ['issued'],
-  'secret_key|private_key(?:_pem|_openssh)?': ['attribute'],
-  key: ['query', 'sign', 'kept in a secret'],
-  sensitive: ['sign'],
-  auth: ['query'],
-  code: ['query'],
-  sig: ['query'],
-  signature: ['query'],
-  'dsn|(?:web)?hook|conn(?:ection)?[_-]?str(?:ing)?': ['address'],
-};
+export function isSecretField(key: string): boolean {
+  if (!isNamedLikeSecret(key)) return false;
+  const words = spacedLowerCase(key);
+  return (MOSTLY_A_NAME.test(words) ? NEVER_A_NAME : ENDS_WITH_SECRET_WORD).test(words);
+}
 
-/** A regular expression group that matches any word which suggests a secret in one of these positions. */
-export function secretWords(...places: readonly WordPosition[]): string {
-  const words = Object.entries(SECRET_WORDS).filter(([, own]) => own.some((place) => places.includes(place)));
-  return `(?:${words.map(([word]) => word).join('|')})`;
+/** Whether the string is public even under a secret's name: a switch such as `true`, or the name of a secret or key. */
+export function isPublicText(text: string): boolean {
+  return SWITCH.test(text) || (text.length < 1000 && NAME_OF_SECRET_OR_KEY.test(text));
 }

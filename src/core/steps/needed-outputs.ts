@@ -1,7 +1,8 @@
 // The outputs that pass between stacks that are joined by `needs`.
 
 import type { OutputsRow } from '../log/stack-rows.ts';
-import { isPublicText, isSecretField, isSecretLeaf } from '../secrets/secret-keys.ts';
+import { isSecretLeaf } from '../secrets/secret-keys.ts';
+import { isPublicText, isSecretField } from '../secrets/secret-words.ts';
 import { eachLeaf } from '../value-paths.ts';
 import type { Json, Value } from '../values/value.ts';
 import { joinSources, NO_SOURCES, placedAt, type Sources } from './result-sources.ts';

@@ -1,7 +1,9 @@
 // How a report for people words an unknown value. Digests, stored plans and JSON keep the placeholder of `display`.
 
-import { hasSecretForm, isPublicText, isSecretPlace } from '../secrets/secret-keys.ts';
+import { hasSecretForm } from '../secrets/secret-forms.ts';
+import { isSecretPlace } from '../secrets/secret-keys.ts';
 import { SOURCES } from '../secrets/secret-sources.ts';
+import { isPublicText } from '../secrets/secret-words.ts';
 import { eachLeaf, mapLeaves } from '../value-paths.ts';
 import { shownResult } from './declared-results.ts';
 import { holdsHidden } from './redaction-marks.ts';

@@ -1,20 +1,14 @@
 import { valuesInForce } from '../../core/changes/open-edits.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { namedValueAt } from '../../core/secrets/env-and-header-values.ts';
 import { hideMovedValues } from '../../core/secrets/former-plain-text.ts';
 import { hideSourceValues } from '../../core/secrets/logged-sources.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
-import {
-  hideCopies,
-  hideLike,
-  hideSecretPlaces,
-  isNamedLikeSecret,
-  isPublicText,
-  redactedPlaces,
-} from '../../core/secrets/secret-keys.ts';
+import { mayBeCredential } from '../../core/secrets/secret-forms.ts';
+import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../core/secrets/secret-keys.ts';
 import { markedResults } from '../../core/secrets/secret-results.ts';
+import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-words.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   anchoredPath,
@@ -155,7 +149,7 @@ export class Concealer {
 
   #mayBeSecret(leaf: Rendered, body: Json, keys: Keys): boolean {
     if (typeof leaf !== 'string' || leaf === '' || this.isPublic(leaf)) return false;
-    if (namedValueAt(body, keys) !== null || isCredentialText(leaf)) return true;
+    if (namedValueAt(body, keys) !== null || mayBeCredential(leaf)) return true;
     const path = anchoredPath(keys);
     return isFreeForm(leaf, path) || this.#secretPaths.some((secretPath) => `${path}.`.includes(`${secretPath}.`));
   }

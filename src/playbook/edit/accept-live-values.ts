@@ -3,7 +3,7 @@
 import { dirname, join, resolve, sep } from 'node:path';
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
-import { isCredentialText } from '../../core/secrets/credential-texts.ts';
+import { mayBeCredential } from '../../core/secrets/secret-forms.ts';
 import { hasHiddenLine, hasKeyMarks } from '../../core/secrets/ssh-key-lists.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { holdsHiddenSetting } from '../../core/values/redaction-marks.ts';
@@ -183,7 +183,7 @@ function obstacleOfValue({ desired, actual, isPending, isOfFile }: StepDifferenc
 }
 
 function holdsSecret(value: Json): boolean {
-  if (typeof value === 'string') return holdsHiddenSetting(value) || isCredentialText(value);
+  if (typeof value === 'string') return holdsHiddenSetting(value) || mayBeCredential(value);
   return (Array.isArray(value) || isJsonObject(value)) && Object.values(value).some(holdsSecret);
 }
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
-import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { containsSecret, isSensitiveKey } from '../../core/secrets/redaction.ts';
-import { isNamedLikeSecret, isPublicText, isSecretField, passwordIn } from '../../core/secrets/secret-keys.ts';
+import { mayBeCredential } from '../../core/secrets/secret-forms.ts';
+import { isNamedLikeSecret, isPublicText, isSecretField } from '../../core/secrets/secret-words.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { eachLeaf } from '../../core/value-paths.ts';
 import { NO_SECRET } from '../../core/values/readable-unknowns.ts';
@@ -88,7 +88,7 @@ function setInSkippedSecret(
 /** Whether a command may repeat this `--set`, although the run has a secret written out somewhere. */
 export function isPublicSet(set: string, playbook: Playbook, tokens: ReadonlySet<string>): boolean {
   const value = set.slice(set.indexOf('=') + 1);
-  if (containsSecret(set, tokens) || isCredentialText(value) || suspectMembers(asYaml(set)).length > 0) return false;
+  if (containsSecret(set, tokens) || mayBeCredential(value) || suspectMembers(asYaml(set)).length > 0) return false;
   // Nobody has judged the inputs of a skipped step, which may take this value as its password.
   const isJudged = /^(true|false)$/.test(value) || playbook.steps.every(({ skip }) => skip === null);
   if (isJudged && writtenSecret(playbook) === null) return true;
@@ -180,4 +180,9 @@ function shownMembers({ steps }: Playbook): ReadonlySet<string> {
       if (!isHidden(leaf)) for (const text of [...keys, ...String(leaf).split('/')]) shown.add(text);
     });
   return shown;
+}
+
+function passwordIn(text: string): string | undefined {
+  return (/:\/\/[^\s:/@]*:(?![$%{<])([^\s/@]+)@/.exec(text) ??
+    /[\s;&?]password=([^\s$%{<'"][^\s;&]*)/i.exec(text))?.[1];
 }

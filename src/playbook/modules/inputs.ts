@@ -3,7 +3,7 @@
 import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
-import { isNamedLikeSecret } from '../../core/secrets/secret-keys.ts';
+import { isNamedLikeSecret } from '../../core/secrets/secret-words.ts';
 import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
 import { type Keys, mapLeaves, memberAt } from '../../core/value-paths.ts';
 import {

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { type RenderedObject, Secret } from '../../core/secrets/secret.ts';
-import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-keys.ts';
+import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-words.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
 import type { JsonObject } from '../../core/values/value.ts';

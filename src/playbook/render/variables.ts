@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
-import { isPublicText, isSecretField } from '../../core/secrets/secret-keys.ts';
+import { isPublicText, isSecretField } from '../../core/secrets/secret-words.ts';
 import { isPlaceKey, PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import { joinSources, NO_SOURCES, placedAt, sourcesAt } from '../../core/steps/result-sources.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';

@@ -1,5 +1,5 @@
 import { hintText } from '../../core/command-hints.ts';
-import { isNamedLikeSecret } from '../../core/secrets/secret-keys.ts';
+import { isNamedLikeSecret } from '../../core/secrets/secret-words.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { onceWeakly } from '../../core/values/value.ts';
 import { type PlanSource, type PlaybookFile, parseFile } from '../files/playbook-files.ts';

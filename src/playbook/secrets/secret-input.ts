@@ -8,7 +8,8 @@ import {
   withoutSecretWords,
 } from '../../core/secrets/public-text.ts';
 import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
-import { hasSecretForm, isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
+import { hasSecretForm } from '../../core/secrets/secret-forms.ts';
+import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -162,7 +163,8 @@ export class SecretInput {
     const isSecretWith = (word: string) => {
       const sample = sampleOf(result, word);
       // In `--api-key={{ steps.key.resource.name }}`, the option only names a secret.
-      return typeof sample === 'string' && hasSecretForm(sample, isElement && !(isName && sample.endsWith(`=${word}`)));
+      if (typeof sample !== 'string' || (isElement && isName && sample.replace(/^[\w.-]+=/, '') === word)) return false;
+      return hasSecretForm(sample, isElement);
     };
     if (!isSecretWith(PLAIN_WORD)) return null;
     const isWritten = isSecretWith(NO_SECRET);

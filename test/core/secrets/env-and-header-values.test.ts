@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { isCredentialText, isHeldBack } from '../../../src/core/secrets/credential-texts.ts';
 import { namedValuesIn } from '../../../src/core/secrets/env-and-header-values.ts';
+import { mayBeCredential } from '../../../src/core/secrets/secret-forms.ts';
+import { isHeldBack } from '../../../src/core/secrets/secret-keys.ts';
 import type { Json } from '../../../src/core/values/value.ts';
 
 it.each<Json>([
@@ -54,7 +55,7 @@ it.each([
   'https://script.google.com/macros/s/AKfycb0123/exec',
   'AccountName=a;AccountKey=abc==',
   '#!/bin/sh\ncurl https://hooks.example/in/abc',
-])('%j is a credential', (text) => expect(isCredentialText(text)).toBe(true));
+])('%j is a credential', (text) => expect(mayBeCredential(text)).toBe(true));
 
 it.each([
   'https://shop.example/healthz?verbose=1',
@@ -70,7 +71,7 @@ it.each([
   'repo:acme@123/shop@456:environment:prod',
   'https://$TOKEN@git.example/a.git',
   'gs://bucket/0123456789abcdef0123456789abcdef.zip',
-])('%j is none', (text) => expect(isCredentialText(text)).toBe(false));
+])('%j is none', (text) => expect(mayBeCredential(text)).toBe(false));
 
 it.each([
   ['webhook_tokenauth', true],

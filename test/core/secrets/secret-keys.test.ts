@@ -1,7 +1,8 @@
 import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
 import { Secret } from '../../../src/core/secrets/secret.ts';
-import { hideLike, hideSecretPlaces, isNamedLikeSecret } from '../../../src/core/secrets/secret-keys.ts';
+import { hideLike, hideSecretPlaces } from '../../../src/core/secrets/secret-keys.ts';
+import { isNamedLikeSecret } from '../../../src/core/secrets/secret-words.ts';
 import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import { canonicalJson, type Json } from '../../../src/core/values/value.ts';
 

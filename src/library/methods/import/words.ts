@@ -1,6 +1,6 @@
 import { failure } from '../../../core/diagnostics.ts';
 import type { Words } from '../../../core/documents/short-form.ts';
-import { isNamedLikeSecret } from '../../../core/secrets/secret-keys.ts';
+import { isNamedLikeSecret } from '../../../core/secrets/secret-words.ts';
 import type { Call } from '../../run/call.ts';
 
 const NAME = /^[A-Za-z]\w*$/;

@@ -1,6 +1,6 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
 import { isBelow, mapLeaves, valueAt } from '../../../core/value-paths.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import {

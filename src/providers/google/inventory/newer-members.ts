@@ -1,6 +1,6 @@
 // An import's handling of the live fields that the API tables lack.
 
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
 import { eachLeaf } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';

@@ -1,5 +1,5 @@
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { isFreeValue, isOpaque } from '../../../core/secrets/env-and-header-values.ts';
+import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
 import { dottedPath, type Keys, placeText } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { isStars } from '../generic/secrets/stars.ts';

@@ -3,7 +3,7 @@
 import type { LongStep, Words } from '../../../core/documents/short-form.ts';
 import { expression } from '../../../core/documents/terraform-import.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { isSecretField } from '../../../core/secrets/secret-keys.ts';
+import { isSecretField } from '../../../core/secrets/secret-words.ts';
 import {
   isMap,
   isUnknown,

@@ -1,7 +1,7 @@
 // A part names resources that stay in Terraform. If another stack kept such a name, it would use the first
 // environment's bucket or address without a word. So the name's variable has a value only in the imported stack.
 
-import { isSecretField } from '../../../core/secrets/secret-keys.ts';
+import { isSecretField } from '../../../core/secrets/secret-words.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
 import type { Mention, Variable } from './mentions.ts';
 import type { StayingResource } from './outside-values.ts';

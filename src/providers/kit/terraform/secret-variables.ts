@@ -1,7 +1,7 @@
 // The environment variables of an imported playbook's secrets. For a secret that a part leaves out, a translator puts
 // `expression('env.NAME')` into the input, `leftOutNote` among the notes, and NAME into the step's `leftOutSecrets`.
 import type { LeftOutSecrets } from '../../../core/documents/terraform-import.ts';
-import { isNamedLikeSecret } from '../../../core/secrets/secret-keys.ts';
+import { isNamedLikeSecret } from '../../../core/secrets/secret-words.ts';
 import { INDEXES } from './configuration.ts';
 import type { Instance, LiveImport } from './document.ts';
 

@@ -1,4 +1,3 @@
-import { secretWords } from '../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json, mapMembers } from '../../../core/values/value.ts';
 import { memberOrNull } from './json.ts';
 
@@ -6,9 +5,8 @@ import { memberOrNull } from './json.ts';
 export type IsSensitive = (type: string, path: readonly string[]) => boolean;
 
 /** The secrets of providers whose schemas infra does not have, as `type.attribute`. */
-export const WELL_KNOWN_SECRET = new RegExp(
-  String.raw`^random_password\.(result|bcrypt_hash)$|\.${secretWords('attribute')}$`,
-);
+export const WELL_KNOWN_SECRET =
+  /^random_password\.(result|bcrypt_hash)$|\.(password|secret_key|private_key(_pem|_openssh)?)$/;
 
 /** The attributes that have variables as a map. */
 const VARIABLES = /(^|_)(env|env_vars|environment|variables)$/;

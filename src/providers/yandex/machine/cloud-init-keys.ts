@@ -1,6 +1,6 @@
 // The top-level keys that cloud-init documents, and the secrets that they can hold.
-import { hasLiteralSecret } from '../../../core/secrets/literal-secrets.ts';
-import { isPublicText, isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
+import { hasSecretForm } from '../../../core/secrets/secret-forms.ts';
+import { isPublicText } from '../../../core/secrets/secret-words.ts';
 import { dottedPath, eachLeaf } from '../../../core/value-paths.ts';
 import { type Json, listOf } from '../../../core/values/value.ts';
 
@@ -37,7 +37,7 @@ const MADE_BY_MACHINE = /^([\w.-]+:)?(R|RANDOM)$|^system$/;
 export function holdsSecret(key: string, value: Json): boolean {
   if (!SEARCHED.includes(key)) return false;
   // A command may be a list of arguments.
-  let isFound = listOf(value).some((command) => hasLiteralSecret(listOf(command).join(' ')));
+  let isFound = listOf(value).some((command) => hasSecretForm(listOf(command).join(' '), false));
   eachLeaf({ [key]: value }, (leaf, keys) => {
     isFound ||= isSecret(String(leaf ?? ''), dottedPath(keys));
   });
@@ -45,7 +45,7 @@ export function holdsSecret(key: string, value: Json): boolean {
 }
 
 function isSecret(text: string, path: string): boolean {
-  if (isSecretLeaf(text, text, []) || hasLiteralSecret(text)) return true;
+  if (hasSecretForm(text, false)) return true;
   if (!SECRET_KEY.test(path) || (PATH_KEY.test(path) && /^[~.]?\//.test(text))) return false;
   return !text.split('\n').every((line) => isPublicText(line) || MADE_BY_MACHINE.test(line));
 }

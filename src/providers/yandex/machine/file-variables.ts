@@ -1,8 +1,6 @@
 // `file_variables`, which fill `${NAME}` in a machine's files.
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { hasLiteralSecret } from '../../../core/secrets/literal-secrets.ts';
-import { isPublicText } from '../../../core/secrets/secret-keys.ts';
-import { secretWords } from '../../../core/secrets/secret-words.ts';
+import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
+import { isPublicText } from '../../../core/secrets/secret-words.ts';
 import {
   isUnknown,
   joined,
@@ -31,7 +29,7 @@ const PLACEHOLDER = /\$\$|\$\{(\w+)\}/g;
 /** Stands for an unknown value while a file is checked. */
 const SAMPLE = 'unknown';
 const DIGEST_LENGTH = 64;
-const PASSWORD_NAME = new RegExp(`(^|_)${secretWords('file variable')}$`, 'i');
+const PASSWORD_NAME = /(^|_)(pg|db|ssh|smtp|admin|root)?(pass|pw)$/i;
 /** With these schemes, a lone word before the `@` is a user's name. With others it may be a token. */
 const URL_USER = /(?<=\b(postgres(ql)?|mysql|mongodb|ssh):\/\/)[\w.-]+@/g;
 
@@ -65,7 +63,7 @@ function variableProblem(name: string, value: Value, path: InputPath) {
 }
 
 function looksSecret(name: string, text: string): boolean {
-  if (hasLiteralSecret(text) || (PASSWORD_NAME.test(name) && !isPublicText(text))) return true;
+  if (PASSWORD_NAME.test(name) && !isPublicText(text)) return true;
   const value = text.replace(URL_USER, '');
   return [name, name.toUpperCase()].some((key) =>
     isHeldBack(value, { [VARIABLES]: { [key]: value } }, [VARIABLES, key]),

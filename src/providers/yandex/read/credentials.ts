@@ -1,7 +1,7 @@
 // People paste tokens into any free text, such as a description. A live string that looks like one is never shown.
 
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import type { Rendered } from '../../../core/secrets/secret.ts';
+import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
 import { type Keys, mapLeaves, textsIn } from '../../../core/value-paths.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';

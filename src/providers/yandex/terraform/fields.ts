@@ -3,7 +3,8 @@
 
 import { baselineOf, KEY_MARKS, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
-import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { mayBeCredential } from '../../../core/secrets/secret-forms.ts';
+import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
 import { eachLeaf, isAtOrBelow, type Keys, memberAt } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
@@ -196,7 +197,7 @@ function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
   const secrets: string[] = [];
   eachLeaf(desired, (leaf, keys) => {
     const text = String(leaf);
-    const looksSecret = (free.includes(String(keys[0])) && isHeldBack(leaf, desired, keys)) || isCredentialText(text);
+    const looksSecret = (free.includes(String(keys[0])) && isHeldBack(leaf, desired, keys)) || mayBeCredential(text);
     if (looksSecret && text.length >= SHORTEST_COPY) secrets.push(text);
     const members = keys.filter((_, at) => !Array.isArray(memberAt(desired, keys.slice(0, at))));
     if (looksSecret || isMarked(text, keys)) sensitive.push(members.join('.'));

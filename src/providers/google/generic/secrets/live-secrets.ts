@@ -1,8 +1,7 @@
 import type { Spelling } from '../../../../core/log/facts.ts';
-import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
+import { mayBeCredential } from '../../../../core/secrets/secret-forms.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
-import { secretWords } from '../../../../core/secrets/secret-words.ts';
 import { shownKeyLists } from '../../../../core/secrets/ssh-key-lists.ts';
 import {
   dottedPath,
@@ -28,7 +27,7 @@ import type { Field } from '../model/field.ts';
 import { isNewerFreeText, isNewerSecret } from './newer-secrets.ts';
 
 /** Output-only fields that hold a credential. */
-const ISSUED_SECRET = new RegExp(String.raw`(^|\.)(${secretWords('issued')}|\w+${secretWords('issued ending')})$`, 'i');
+const ISSUED_SECRET = /(^|\.)(secret|credentials|clientsecret|clientkey|keystring|\w*token|\w+password)$/i;
 
 /** A resource's secrets, as its step and its facts know them. */
 export interface KnownSecrets {
@@ -112,7 +111,7 @@ function undeclaredPlaces(live: Json, schema: Field, { declared, applied, maySho
   const isDeclared = (text: string) =>
     JSON.stringify([declared, applied]).includes(JSON.stringify(text).slice(1, -1).replace(/\/$/, ''));
   places.push(
-    ...redactedPlaces(live, (leaf) => typeof leaf === 'string' && isCredentialText(leaf) && !isDeclared(leaf)),
+    ...redactedPlaces(live, (leaf) => typeof leaf === 'string' && mayBeCredential(leaf) && !isDeclared(leaf)),
   );
   return places.filter((keys) => !fieldsAlong(schema, keys, live).some(({ isOutputOnly }) => isOutputOnly));
 }

@@ -1,10 +1,9 @@
 // No table says whether a newer member is a secret, so its name and its value decide.
 
-import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
-import { hasLiteralSecret } from '../../../../core/secrets/literal-secrets.ts';
 import { reportFilter } from '../../../../core/secrets/report-filter.ts';
 import { WRITTEN } from '../../../../core/secrets/secret.ts';
-import { isNamedLikeSecret, isPublicText, isSecretField } from '../../../../core/secrets/secret-keys.ts';
+import { mayBeCredential } from '../../../../core/secrets/secret-forms.ts';
+import { isNamedLikeSecret, isPublicText, isSecretField } from '../../../../core/secrets/secret-words.ts';
 import type { Step } from '../../../../core/steps/step.ts';
 import { eachLeaf, fieldKeys, placeText } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
@@ -23,7 +22,7 @@ export function isNewerSecret(leaf: unknown, field: Field): boolean {
   const names = fieldKeys(field.newerKeys);
   if (names.some((name) => isSecretField(name) || HOLDS_SECRETS.test(name))) return true;
   if (typeof leaf === 'number') return false;
-  return isNamedLikeSecret(names.at(-1) ?? '') || isCredentialText(leaf) || hasLiteralSecret(leaf);
+  return isNamedLikeSecret(names.at(-1) ?? '') || mayBeCredential(leaf);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { holdsNamedValues } from '../../../../core/secrets/env-and-header-values.ts';
-import { PAIR_VALUE } from '../../../../core/secrets/secret-keys.ts';
+import { PAIR_VALUE } from '../../../../core/secrets/secret-words.ts';
 import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,

@@ -1,6 +1,6 @@
-import { isCredentialText, isHeldBack } from '../../../../core/secrets/credential-texts.ts';
 import { namedValueAt } from '../../../../core/secrets/env-and-header-values.ts';
-import { isSecretLeaf } from '../../../../core/secrets/secret-keys.ts';
+import { mayBeCredential } from '../../../../core/secrets/secret-forms.ts';
+import { isHeldBack, isSecretLeaf } from '../../../../core/secrets/secret-keys.ts';
 import { eachLeaf, mapLeaves, memberAt } from '../../../../core/value-paths.ts';
 import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { objectOf } from '../../../../core/values/value.ts';
@@ -79,7 +79,7 @@ const ADDRESS = /^https?:\/\/\S+$/;
 const isWebhook: typeof isHeldBack = (leaf, root, keys) =>
   typeof leaf === 'string' &&
   ADDRESS.test(leaf) &&
-  (namedValueAt(root, keys) === null ? isHeldBack(leaf, root, keys) : isCredentialText(leaf)) &&
+  (namedValueAt(root, keys) === null ? isHeldBack(leaf, root, keys) : mayBeCredential(leaf)) &&
   !isSecretLeaf(leaf, root, keys);
 
 /** The addresses that no report may show. `path` is null for a variable, which shares its path with all others. */
