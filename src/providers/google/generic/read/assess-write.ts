@@ -1,11 +1,15 @@
 // What a write to a resource of a generic kind would meet.
 
+import { REMADE_VERSION } from '../../../../core/changes/differences.ts';
 import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { SOURCES, sourcesByPlace } from '../../../../core/secrets/secret-sources.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Assessment, joinAssessments, obstructed } from '../../../../core/steps/write-assessment.ts';
-import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import { effectWarnings } from '../../../kit/edit-effects.ts';
+import { placeText } from '../../../../core/value-paths.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
+import { type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
+import { type EditedValue, effectWarnings } from '../../../kit/edit-effects.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
@@ -17,8 +21,9 @@ import { unmatchedNames } from '../input/create-only.ts';
 import { Validator } from '../input/validate.ts';
 import { mergeBehind, settableValues } from '../merge/comparison.ts';
 import { followUpWrite } from '../model/requests.ts';
-import type { Resource } from '../model/resource.ts';
+import { REVISION, type Resource } from '../model/resource.ts';
 import { starsInUpdate } from '../secrets/stars-in-update.ts';
+import { secretsToResend } from '../secrets/unread-places.ts';
 import { hasDelete } from '../write/in-place-changes.ts';
 import { derivedRemarks, writeOnlyNotes } from './live-warnings.ts';
 import { earlyLinkOfCreate, earlyLinksOfUpdate } from './mutual-references.ts';
@@ -98,14 +103,29 @@ export async function assessUpdate(
   return { obstacles: [...stars, ...(await earlyLinksOfUpdate(resource, live, target, reads))], warnings };
 }
 
-function effectsOf({ rules: { effects } }: Resource, live: PresentObservation): Diagnostic[] {
+function effectsOf(resource: Resource, live: PresentObservation): Diagnostic[] {
+  const { effects } = resource.rules;
   if (effects === undefined) return [];
   const { leaves, before, fixed } = live.change;
   // A restart brings the boot that other edits wait for, and so does the new machine that an immutable field needs.
   const boots = live.restart !== undefined || fixed.length > 0;
   const due = effects.filter(({ sort }) => sort !== 'boot' || !boots);
-  const sent = leaves.filter(({ changeable }) => changeable !== 'no');
+  const sent = [...leaves.filter(({ changeable }) => changeable !== 'no'), ...resentSecrets(resource, live)];
   return effectWarnings(due, sent, { before, after: settableValues(live, 'after') });
+}
+
+/** The secrets that an update sends again, and that may have a new value. No read shows them, so they are no leaves. */
+function resentSecrets(resource: Resource, live: PresentObservation): readonly EditedValue[] {
+  const { isRevised, mergeHistory } = mergeBehind(live);
+  if (!isRevised) return [];
+  const { [SOURCES]: sources, ...others } = live.change.diff;
+  const [now, sent] = [sourcesByPlace(sources?.desired ?? null), sourcesByPlace(sources?.actual ?? null)];
+  const isNew = (path: string) =>
+    REVISION in others || REMADE_VERSION in others || !jsonEquals(now.get(path), sent.get(path));
+  const paths = secretsToResend(resource, mergeHistory.secrets?.compared).map((keys) =>
+    placeText(resource.fields, keys),
+  );
+  return paths.filter(isNew).map((path) => ({ path, desired: REDACTED, actual: OTHER_SECRET }));
 }
 
 /** `innerKinds` are the kinds inside the resource that hold data. */

@@ -21,12 +21,12 @@ export function isUnreadPlace(resource: Resource, live: JsonObject, keys: Keys):
   return !along.some(isSentOnce) && (along.some(isUnanswered) || isStars(memberAt(live, keys), dottedPath(keys)));
 }
 
-/** Whether a new `revision` would send a secret that is not among the `compared` ones. */
-export function hasSecretToResend(resource: Resource, compared: ReadonlySet<string>): boolean {
+/** The secrets that a new `revision` would send, without the `compared` ones. */
+export function secretsToResend(resource: Resource, compared: ReadonlySet<string> = new Set()): readonly Keys[] {
   const { fields, schema, createOnly } = resource;
   const revised = revisedFields(resource);
   const isSentOnce = (field: Field) => field.isFixed || field.mayBeFixed || createOnly.includes(field.path);
-  return redactedPlaces(fields).some(
+  return redactedPlaces(fields).filter(
     (keys) =>
       revised.includes(keys[0] ?? '') &&
       !compared.has(keys.join('.')) &&

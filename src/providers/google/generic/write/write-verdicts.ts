@@ -12,7 +12,7 @@ import type { Unfinished } from '../../transport/operations.ts';
 import { failed, unfinished } from '../../write-kit/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import type { Resource } from '../model/resource.ts';
-import { hasSecretToResend } from '../secrets/unread-places.ts';
+import { secretsToResend } from '../secrets/unread-places.ts';
 
 // Judges the reads before and after a write, and builds the diagnostics of its failures.
 
@@ -60,7 +60,7 @@ export function sendsAgain(seen: PresentObservation): boolean {
 /** Whether the update sends a secret that no read returns. */
 export function sendsUnreadSecret(resource: Resource, seen: PresentObservation): boolean {
   const { isRevised, mergeHistory } = mergeBehind(seen);
-  return isRevised && hasSecretToResend(resource, mergeHistory.secrets?.compared ?? new Set());
+  return isRevised && secretsToResend(resource, mergeHistory.secrets?.compared).length > 0;
 }
 
 /**
