@@ -17,7 +17,7 @@ import { orderOf } from './graph/edges.ts';
 import type { PlanDraft } from './plan-draft.ts';
 import { showOutputs } from './prepare/outputs.ts';
 import type { Prepared } from './prepare/prepare.ts';
-import { type PlannedOutput, planOutputs, showOutputChange } from './published-outputs.ts';
+import { outputsInLog, type PlannedOutput, planOutputs, showOutputChange } from './published-outputs.ts';
 import { shownDiagnostics, showSkipped } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
 
@@ -88,6 +88,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       ...dropWarningsForLiveValues(prepared.diagnostics, byAddress),
       ...draft.diagnostics,
       ...warnings,
+      ...outputsInLog(published),
       ...undecidedNote(runs),
       ...rollbackNotes(prepared, runs),
     ],

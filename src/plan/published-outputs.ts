@@ -1,13 +1,16 @@
 // Plans the changes of the outputs that a run's stacks publish for the stacks that need them.
+import type { Diagnostic } from '../core/diagnostics.ts';
 import { CHANGE_TRAITS, type OutputChange } from '../core/documents/plan.ts';
 import { compareText } from '../core/graph.ts';
 import { type OutputsRow, publishedBy } from '../core/log/stack-rows.ts';
+import { hideOutput } from '../core/secrets/secret-outputs.ts';
 import { stackPrefix } from '../core/steps/address.ts';
 import { flattened, NO_SOURCES } from '../core/steps/result-sources.ts';
 import type { Output, Publisher } from '../core/steps/step.ts';
-import { display, isKnown, jsonEquals, memberOf, referencesIn } from '../core/values/value.ts';
+import { display, isKnown, type Json, jsonEquals, memberOf, referencesIn } from '../core/values/value.ts';
 import { isTargeted } from '../ownership/identity/target-selection.ts';
 import type { Planning } from './context.ts';
+import { secretInLog } from './decide/secret-notes.ts';
 import { stacksOfPlaybooks } from './declared/in-playbook.ts';
 import { recordedBy } from './declared/undeclared-resources.ts';
 import { usersOf } from './deletion/dependent-stacks.ts';
@@ -20,10 +23,18 @@ type Steps = ReadonlyMap<string, StepRun>;
 /** A change, with the output that gives its value. A withdrawal has none. */
 export interface PlannedOutput extends OutputChange {
   readonly output: Output | null;
+  /** The output is secret now, and the log has its value. */
+  readonly isInLog?: boolean;
 }
 
 export function showOutputChange({ stack, name, change, before, after, unknown, secret, needed_by }: OutputChange) {
   return { stack, name, change, before, after, unknown, secret, needed_by };
+}
+
+export function outputsInLog(changes: readonly PlannedOutput[] = []): readonly Diagnostic[] {
+  return changes.flatMap(({ name, output, isInLog }) =>
+    isInLog ? { ...secretInLog([`outputs.${name}`]), source: output?.source ?? null } : [],
+  );
 }
 
 /** The changes, by stack and name. Undefined for a plan that has nothing to do with published outputs. */
@@ -100,14 +111,22 @@ function changeOf(
   const before = memberOf(published?.outputs, name);
   const wasSecret = published?.secrets.includes(name) === true;
   const change = before === undefined && !wasSecret ? 'publish' : 'update';
-  const common = { stack, name, change, before: before ?? null, needed_by: neededBy, output } as const;
+  const common = { stack, name, change, before: shownValue(name, before), needed_by: neededBy, output } as const;
   const { value, isSecret, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
-  if (isSecret) return wasSecret ? null : { ...common, after: null, unknown: false, secret: true };
+  if (isSecret)
+    return wasSecret
+      ? null
+      : { ...common, before: null, after: null, unknown: false, secret: true, isInLog: before != null };
   const runs = stepsOfOutput(output).map((address) => steps.get(address));
   if (output.needsSkipped || errors.length > 0 || runs.some(isLeftOut)) return null;
   const mayStayUnknown = runs.some((run) => run?.held != null || run?.change === 'unknown');
   if (isKnown(value) ? before !== undefined && jsonEquals(before, value) : mayStayUnknown) return null;
   return { ...common, after: display(value), unknown: !isKnown(value), secret: false };
+}
+
+/** The log may have a value in clear that counts as a secret by now. */
+function shownValue(name: string, published: Json = null): Json {
+  return hideOutput({ name, value: published }).value;
 }
 
 /** Whether the plan leaves the step out, or leaves it without a resource. */
@@ -118,7 +137,7 @@ export function isLeftOut(run: StepRun | undefined): boolean {
 
 function withdrawal({ stack, neededBy }: Publisher, published: OutputsRow | undefined, name: string): PlannedOutput {
   const before = memberOf(published?.outputs, name);
-  const values = { before: before ?? null, after: null, unknown: false, secret: before === undefined };
+  const values = { before: shownValue(name, before), after: null, unknown: false, secret: before === undefined };
   return { stack, name, change: 'withdraw', ...values, needed_by: neededBy, output: null };
 }
 

@@ -43,7 +43,7 @@ export function withResults(output: Output, results: Results, reviewed?: Json): 
     const unknown = leaf as Value;
     if (!isUnknown(unknown)) return leaf;
     if (unknownTest(unknown)(String(memberAt(reviewed, keys)))) return leaf;
-    const { value, errors } = resolveOutput({ ...output, value: unknown }, results);
+    const { value, errors } = resolveOutput({ ...output, name: '', value: unknown }, results);
     return errors.length === 0 && isKnown(value) ? value : leaf;
   }) as Value;
   const after = [...(output.after ?? []), ...referencesIn(output.value).map(({ address }) => address)];

@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
+import { hideOutputs } from '../core/secrets/secret-outputs.ts';
 import type { GuessTables } from '../core/steps/action-tables.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
 import type { AllowedFolder } from '../core/steps/local-files.ts';
@@ -357,7 +358,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     sha256,
     steps,
     ...(unchecked > 0 && { unchecked }),
-    ...(outputs.length > 0 && { outputs }),
+    ...(outputs.length > 0 && { outputs: hideOutputs(outputs, checked) }),
     ...(outputsRead.length > 0 && { outputsRead }),
     ...defaults,
     ...(written.unprotect.length > 0 && { unprotect: written.unprotect }),

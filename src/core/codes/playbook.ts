@@ -140,6 +140,10 @@ export const PLAYBOOK = {
     'A plan needs no variable that is only the payload of a secret version, and warns if it would add that version. An apply that lacks the variable then refuses before its first write. The digest stays valid. See docs/reference/secrets.md.',
   ),
   SECRET_USED: note('A step uses a secret', "The plan names the secret's source and its field, and never its value."),
+  SECRET_IN_LOG: warn(
+    'The event log has a secret in clear',
+    'An earlier apply recorded the value while it was not a secret. The next apply records the resource without it, sends nothing for it, and ends this warning. A step that only reports records nothing, and keeps the warning. The old rows stay in the log.',
+  ),
   SECRET_NOT_COMPARED: note(
     'A secret is not compared',
     'The event log holds no secrets. So `drift` can compare a secret only if it can get your value from the playbook or an environment variable, and if the cloud returns the live value.',

@@ -31,6 +31,8 @@ export interface Owned {
    * use them only to compare. As a function, they reach no JSON.
    */
   readonly loggedSources?: (() => Json) | undefined;
+  /** The log's own values, where a run has hidden some that are secret now. As a function, they reach no JSON. */
+  readonly loggedDesired?: (() => Json) | undefined;
   /** The fact should be recorded again, because it has its sources in an older form. */
   readonly isRestated?: boolean | undefined;
   readonly lastExecutionId: ExecutionId;
@@ -515,7 +517,7 @@ export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
   if (fact.resource_id !== undefined && owned.resourceId !== fact.resource_id) return true;
   // A move to another playbook is worth a fact. Filling in a playbook name that older facts lack is not.
   if (fact.playbook !== undefined && owned.playbook !== null && owned.playbook !== fact.playbook) return true;
-  return !jsonEquals(owned.lastDesired, fact.desired);
+  return !jsonEquals(owned.loggedDesired?.() ?? owned.lastDesired, fact.desired);
 }
 
 /**

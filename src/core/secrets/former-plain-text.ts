@@ -1,14 +1,27 @@
-// Hides values that a playbook once declared in plain text and is now moving into a secret store. The log still has the
-// old text. A run with the new playbook redacts that text when it reads the fact, so that no diff prints it.
+// Hides the values that the log has in clear and that are secret now. A run with the playbook redacts them when it reads
+// the fact, so that no report prints them. Its apply records the fact again without them.
 
 import { groupBy } from '../graph.ts';
 import type { Owned, OwnershipModel } from '../log/fold.ts';
 import { localAddress, type Step } from '../steps/step.ts';
-import { dottedPath, eachLeaf, mapLeaves } from '../value-paths.ts';
-import { holdsHidden } from '../values/redaction-marks.ts';
-import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
+import { dottedPath, eachLeaf, type Keys, mapLeaves, memberAt } from '../value-paths.ts';
+import { holdsHidden, isHidden } from '../values/redaction-marks.ts';
+import {
+  display,
+  isUnknown,
+  type Json,
+  jsonEquals,
+  objectOf,
+  omit,
+  textAt,
+  type Unknown,
+  type Value,
+} from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './env-and-header-values.ts';
+import { mapClaims } from './logged-secrets.ts';
 import { sourceHider } from './logged-sources.ts';
+import type { Rendered } from './secret.ts';
+import { hideLike } from './secret-keys.ts';
 
 /**
  * A secret must be this long to be searched for inside other strings. A shorter secret too often occurs in public
@@ -23,25 +36,30 @@ export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]
 }
 
 /**
- * Returns all `entries`, and redacts in their last applied values each environment variable, header or metadata item
- * that the `steps` have since moved into a secret. For example, the log has a plain text for `DB_URL`, and the step now
- * takes `DB_URL` from a secret store. It also hides the sources that may be secret results.
+ * Returns all `entries`. Whatever a step's input hides is hidden at that place of its last applied values. So is a
+ * variable, header or metadata item that the step now takes from a secret store, and a source that may be a secret result.
  */
 export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[]): readonly Owned[] {
-  let finder: MoveFinder | undefined;
+  const finder = new MoveFinder(steps);
   const hideSources = sourceHider(steps);
-  const hidden = (owned: Owned) => hideSources(withoutMoved(owned));
-  const withoutMoved = (owned: Owned): Owned => {
-    const applied = namedValuesIn(owned.lastDesired);
-    if (applied.length === 0) return owned;
-    finder ??= new MoveFinder(steps);
-    const moved = finder.movedAmong(applied, owned);
-    return moved.length === 0 ? owned : { ...owned, lastDesired: hideAt(owned.lastDesired, moved) };
+  const hidden = (owned: Owned): Owned => {
+    const lastDesired = finder.hide(owned);
+    if (lastDesired === owned.lastDesired || jsonEquals(lastDesired, owned.lastDesired)) return hideSources(owned);
+    return hideSources({ ...owned, lastDesired, loggedDesired: owned.loggedDesired ?? (() => owned.lastDesired) });
   };
-  return entries.map((owned) => {
-    const { sharing } = owned;
-    return sharing ? { ...hidden(owned), sharing: { ...sharing, rivals: sharing.rivals.map(hidden) } } : hidden(owned);
-  });
+  return entries.map((owned) => mapClaims(owned, hidden));
+}
+
+/** A text that contains a secret variable's value stays hidden, unless a step declares it in the open. */
+function withDeclaredTexts({ lastDesired, loggedDesired }: Owned, steps: readonly Step[]): Json {
+  if (loggedDesired === undefined || steps.length === 0) return lastDesired;
+  const [logged, declared] = [loggedDesired(), new Set<Rendered | undefined>()];
+  for (const { input } of steps) eachLeaf(input, (leaf) => declared.add(leaf));
+  const isWaiting = (keys: Keys) => steps.some(({ input }) => isUnknown((memberAt(input, keys) ?? null) as Value));
+  return mapLeaves(lastDesired, (leaf, keys) => {
+    const text = memberAt(logged, keys) ?? null;
+    return isHidden(leaf) && (declared.has(text) || isWaiting(keys)) ? text : leaf;
+  }) as Json;
 }
 
 class MoveFinder {
@@ -61,8 +79,20 @@ class MoveFinder {
       if (secret.refs.length === 0) eachLeaf(secret.reveal() ?? [], (leaf) => this.#secrets.push(String(leaf).trim()));
   }
 
-  movedAmong(applied: readonly NamedValue[], owned: Owned): readonly NamedValue[] {
-    const inputs = this.#stepsOf(owned).map((step) => this.#knownInput(step));
+  hide(owned: Owned): Json {
+    const steps = this.#stepsOf(owned);
+    const withoutMoved = hideAt(withDeclaredTexts(owned, steps), this.#movedIn(owned, steps));
+    if (steps.every(({ secrets }) => secrets === undefined)) return withoutMoved;
+    return hideLike(
+      withoutMoved,
+      steps.map(({ input }) => display(input)),
+    );
+  }
+
+  #movedIn(owned: Owned, steps: readonly Step[]): readonly NamedValue[] {
+    const applied = namedValuesIn(owned.lastDesired);
+    if (applied.length === 0) return applied;
+    const inputs = steps.map((step) => this.#knownInput(step));
     const declared = inputs.flatMap(({ input }) => namedValuesIn(input));
     const unknownPaths = inputs.flatMap((one) => one.unknownPaths);
     // A stored adoption may have live values that no playbook declared, and such values may be secrets.

@@ -1,10 +1,7 @@
 // The outputs that pass between stacks that are joined by `needs`.
 
 import type { OutputsRow } from '../log/stack-rows.ts';
-import { isSecretLeaf } from '../secrets/secret-keys.ts';
-import { isPublicText, isSecretField } from '../secrets/secret-words.ts';
-import { eachLeaf } from '../value-paths.ts';
-import type { Json, Value } from '../values/value.ts';
+import type { Value } from '../values/value.ts';
 import { joinSources, NO_SOURCES, placedAt, type Sources } from './result-sources.ts';
 import { type Output, type OutputRead, type Playbook, playbooksIn } from './step.ts';
 
@@ -73,15 +70,4 @@ export function outputsReadBy(playbook: Playbook): readonly OutputRead[] {
   const all = playbooksIn(playbook).flatMap(({ outputsRead = [] }) => outputsRead);
   const fromLog = all.filter(({ stack }) => !playbook.selectedStacks?.has(stack));
   return [...new Map(fromLog.map((one) => [JSON.stringify(one), one])).values()];
-}
-
-/** Whether a value without a hidden part is a secret all the same: by the output's name, its keys or its form. */
-export function isSecretOutput(name: string, value: Json): boolean {
-  if (typeof value === 'string' && isSecretField(name) && !isPublicText(value)) return true;
-  const root = { output: value };
-  let isSecret = false;
-  eachLeaf(root, (leaf, keys) => {
-    isSecret ||= isSecretLeaf(leaf, root, keys);
-  });
-  return isSecret;
 }

@@ -79,17 +79,19 @@ export class Concealer {
     this.#names = new Map(secrets.map(([name, value]) => [value, name]));
     const inputs = new Map(steps.map(({ address, input }) => [address, display(input)]));
     // A stored fact may have secrets in clear.
-    const owned = hideMovedValues(log.owned, steps).map(({ loggedSources: _unhidden, ...one }) => {
-      const lastDesired = hideLike(one.lastDesired, [inputs.get(one.step ?? '')]);
-      // A value of an earlier revision may have become a secret since.
-      const { serving: _serving, ...memory } = one.memory ?? {};
-      const unsent = memory.unsent?.map((edit) => ({ ...edit, former: this.withoutCopies(edit.former) }));
-      return {
-        ...one,
-        lastDesired: this.withoutCopies(lastDesired),
-        memory: one.memory && { ...memory, ...(unsent && { unsent }) },
-      };
-    });
+    const owned = hideMovedValues(log.owned, steps).map(
+      ({ loggedSources: _sources, loggedDesired: _desired, ...one }) => {
+        const lastDesired = hideLike(one.lastDesired, [inputs.get(one.step ?? '')]);
+        // A value of an earlier revision may have become a secret since.
+        const { serving: _serving, ...memory } = one.memory ?? {};
+        const unsent = memory.unsent?.map((edit) => ({ ...edit, former: this.withoutCopies(edit.former) }));
+        return {
+          ...one,
+          lastDesired: this.withoutCopies(lastDesired),
+          memory: one.memory && { ...memory, ...(unsent && { unsent }) },
+        };
+      },
+    );
     const applied = owned
       .filter(({ stack }) => stacks.has(stack))
       .flatMap(({ lastDesired, memory }) => [lastDesired, memory?.spellings ?? null]);

@@ -1,6 +1,7 @@
 import { lstat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { withoutVariables } from '../../core/secrets/logged-secrets.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { type JsonlLog, openJsonlLog } from '../../eventlog/file/jsonl-file.ts';
 import type { StreamLog } from '../../eventlog/file/stdin.ts';
@@ -9,7 +10,7 @@ import { systemCode } from '../../eventlog/problems.ts';
 import type { SharedLog } from '../../eventlog/shared/shared-log.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import type { Call } from '../run/call.ts';
-import { hidingVariables } from '../run/secret-variables.ts';
+import { hidingVariables, secretTextsOf } from '../run/secret-variables.ts';
 import { cacheFolder } from '../system/system.ts';
 import { AGENT, VERSION } from '../version.ts';
 import { infraFolder } from '../workspace/infra-folder.ts';
@@ -53,7 +54,7 @@ export async function withLogs<T>(
     if (readsAgain && 'plans' in main) kept = main;
     const combined =
       others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
-    const log = tellingNames(call, workspace, combined);
+    const log = forReports(call, workspace, combined);
     return await body({ log, parts, chained: 'walk' in main ? main : null, shared: 'plans' in main ? main : null });
   } finally {
     if (kept !== undefined) call.earlyLogs.keep(workspace.eventlog, kept);
@@ -61,12 +62,14 @@ export async function withLogs<T>(
   }
 }
 
-/** The log, which also tells the listener of each state that is read. */
-function tellingNames({ listener: { names }, catalogues }: Call, { config }: Workspace, log: InspectableLog) {
-  if (names === undefined) return log;
-  names.useVocabulary({ catalogues, hide: hidingVariables(config.env) });
-  const told = (target: string) => (state: LogState) => {
-    names.addState(target, state);
+/** The log, whose states have no secret variable's value. It also tells the listener of each state that is read. */
+function forReports({ listener: { names }, catalogues }: Call, { config }: Workspace, log: InspectableLog) {
+  const secrets = secretTextsOf(config.env);
+  if (names === undefined && secrets.length === 0) return log;
+  names?.useVocabulary({ catalogues, hide: hidingVariables(config.env) });
+  const told = (target: string) => (logged: LogState) => {
+    const state = secrets.length === 0 ? logged : { ...logged, model: withoutVariables(logged.model, secrets) };
+    names?.addState(target, state);
     return state;
   };
   const reads: Pick<InspectableLog, 'read' | 'readAt'> = {

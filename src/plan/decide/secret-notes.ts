@@ -1,6 +1,10 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { placesInClear } from '../../core/secrets/logged-secrets.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { placeText } from '../../core/value-paths.ts';
+import { ownEntry } from '../facts/log-entries.ts';
+import type { StepRun } from '../step-run.ts';
 
 /**
  * One note for each secret that the step uses, with its source and the input that receives it. A reviewer can then see
@@ -16,4 +20,35 @@ export function secretNotes(step: Step): readonly Diagnostic[] {
         inReport: { isRoutine },
       });
     });
+}
+
+/** Warns of the step's secrets that its last fact has in clear. The step's next fact hides them, and ends the warning. */
+export function secretsInLog(run: StepRun): readonly Diagnostic[] {
+  const entry = ownEntry(run);
+  const { secrets: declared } = run.item.declaration;
+  if (entry === null || declared === undefined) return [];
+  const logged = entry.loggedDesired?.() ?? entry.lastDesired;
+  const places = new Set(placesInClear(logged, run.declared).map((keys) => placeText(logged, keys)));
+  const secrets = placedSecrets({ input: run.declared, secrets: declared });
+  const exposed = secrets.filter(({ place, secret }) => places.has(place) && !secret.isLookAlike);
+  if (exposed.length === 0) return [];
+  const sources = exposed.flatMap(({ secret }) => secret.sources);
+  return [
+    secretInLog(
+      exposed.map(({ place }) => place),
+      sources,
+    ),
+  ];
+}
+
+/** `sources` are those of the secrets at these places. */
+export function secretInLog(places: readonly string[], sources: readonly string[] = []): Diagnostic {
+  const variables = [...new Set(sources.flatMap((source) => /^env\.(\w+)$/.exec(source)?.[1] ?? []))];
+  const ifPublic = `If it is no secret, list ${variables.join(', ')} under public_env in config.yaml.`;
+  const hint = `Rotate it: the old rows of the log keep the value. ${variables.length > 0 ? ifPublic : ''}`.trim();
+  return diagnostic(
+    'SECRET_IN_LOG',
+    `An earlier apply recorded these fields, which are secret now: ${shortList(places)}.`,
+    { hint },
+  );
 }

@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
+import { hideOutput } from '../../core/secrets/secret-outputs.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
-import { isSecretOutput, isUnreadAddress } from '../../core/steps/needed-outputs.ts';
+import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import {
@@ -35,7 +36,7 @@ export function outputAsStep({ name, value, source }: Output): Step {
 
 interface ResolvedOutput {
   readonly value: Value;
-  /** Some part of the value is hidden, or is a secret by its name or form. No stack publishes such an output. */
+  /** Some part of the value is hidden. No stack publishes such an output. */
   readonly isSecret: boolean;
   readonly errors: readonly Diagnostic[];
 }
@@ -59,8 +60,8 @@ export function resolveOutput(output: Output, results: Results): ResolvedOutput 
   try {
     isSecret ||= unknownsIn(output.value).some(({ unknown }) => holdsHidden(resolve(unknown)));
     const resolved = resolve(output.value);
-    const value = resolved === OMITTED ? null : resolved;
-    return { value, isSecret: isSecret || isSecretOutput(output.name, display(value)), errors: [] };
+    const hidden = hideOutput({ name: output.name, value: resolved === OMITTED ? null : resolved, isSecret });
+    return { value: hidden.value, isSecret: hidden.isSecret, errors: [] };
   } catch (error) {
     return { value: null, isSecret, errors: diagnosticsOf(error) };
   }

@@ -1,9 +1,8 @@
-import { isSecretOutput } from '../../core/steps/needed-outputs.ts';
 import { flattened, fromReferences, joinSources, NO_SOURCES, type Sources } from '../../core/steps/result-sources.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { eachLeaf, mapLeaves, memberAt } from '../../core/value-paths.ts';
-import { display, isUnknown, type Value } from '../../core/values/value.ts';
+import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import type { Variables } from '../render/variables.ts';
 import { closePayload } from '../secrets/deferred-secrets.ts';
@@ -37,7 +36,7 @@ export class Outputs {
       return {
         name,
         value,
-        ...((holdsSecret(closed) || isSecretOutput(name, display(value))) && { isSecret: true }),
+        ...(holdsSecret(closed) && { isSecret: true }),
         ...(passed?.needsSkipped && { needsSkipped: true }),
         ...(passed !== undefined && passed.after.length > 0 && { after: passed.after }),
         ...(sources !== NO_SOURCES && { sources }),

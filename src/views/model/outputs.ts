@@ -87,6 +87,7 @@ function changeEntry(output: OutputChange): Entry {
 function changeText({ change, before, after, secret, outcome }: OutputChange): string {
   if (secret && change === 'publish') return 'a secret, so only its name is recorded';
   const verb = (outcome === undefined ? PLANNED : DONE)[change];
+  if (secret && change === 'update' && before === null) return `${verb} to a secret, which is not published`;
   const shown = hidingOf([before, after]);
   const [old, now] = [
     scalarText(shown(before)),

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OutputsRow } from '../../../src/core/log/stack-rows.ts';
 import {
-  isSecretOutput,
   isUnreadAddress,
   neededFromPlan,
   outputsReadBy,
@@ -50,13 +49,4 @@ test('only the outputs of stacks that are not selected are read from the log, ea
   const outputsRead = ['net', 'org'].map((stack) => ({ stack, name: 'id' }));
   const both = combinePlaybooks(playbookNamed('a', [], { outputsRead }), [playbookNamed('b', [], { outputsRead })]);
   expect(outputsReadBy({ ...both, selectedStacks: new Set(['net']) })).toEqual([{ stack: 'org', name: 'id' }]);
-});
-
-test.each([
-  ['db_password', 'hunter2', true],
-  ['db', { user: 'app', password: 'hunter2' }, true],
-  ['db', { user: 'app' }, false],
-  ['region', 'europe-west1', false],
-])('the output %s with the value %j is a secret: %s', (name, value, isSecret) => {
-  expect(isSecretOutput(name, value)).toBe(isSecret);
 });

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../../core/documents/reports.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
+import { textsHiddenLater } from '../../../core/secrets/logged-secrets.ts';
 import { isWithin } from '../../../core/steps/address.ts';
 import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../../eventlog/history.ts';
@@ -85,11 +86,16 @@ export function historyEntries(
   rows: readonly HistoryRow[],
   env: JsonObject,
 ): readonly HistoryEntry[] {
-  for (const { item } of rows.map(({ entry }) => entry).reverse()) {
+  const newestFirst = rows.map(({ entry }) => entry.item).reverse();
+  for (const item of newestFirst) {
     if (item.kind === 'fact') listener.names?.addFact(item.fact);
     if (item.kind === 'intent') listener.names?.addFact({ ...item.intent.provider_fact, step: item.intent.address });
   }
-  const hide = hidingVariables(env);
+  const facts = newestFirst.flatMap((item) =>
+    item.kind === 'intent' ? item.intent.provider_fact : item.kind === 'fact' ? item.fact : [],
+  );
+  const stackRows = newestFirst.flatMap((item) => (item.kind === 'stack' ? item.row : []));
+  const hide = hidingVariables(env, textsHiddenLater(facts, stackRows));
   return rows.map(({ json, actor, executionId, commit, entry: { item, sequence, recordedAt } }) => {
     const shown = item.kind === 'fact' ? { ...item, fact: withHiddenValues(item.fact, hide) } : item;
     const run = commit && executionId !== null && { commit: { execution_id: executionId, ...commit } };

@@ -1,0 +1,45 @@
+// An output is as hidden as its value would be in a step.
+
+import type { Output, Step } from '../steps/step.ts';
+import { type Keys, mapLeaves } from '../value-paths.ts';
+import { REDACTED } from '../values/redaction-marks.ts';
+import { display, isUnknown, type Json, type Value } from '../values/value.ts';
+import { hasSecretForm } from './secret-forms.ts';
+import { hideCopies, isSecretLeaf } from './secret-keys.ts';
+import { isPublicText, isSecretField } from './secret-words.ts';
+
+type NamedOutput = Pick<Output, 'name' | 'value'> & { readonly isSecret?: boolean };
+
+/**
+ * Hides each part that is a secret by its form, its key or the output's name, or that contains one of the `secrets`. An
+ * output with such a part is secret.
+ */
+export function hideOutput<T extends NamedOutput>(output: T, secrets: readonly string[] = []): T {
+  const root = { output: display(output.value) };
+  const isSecret = (leaf: Value, keys: Keys) => {
+    const shown = display(leaf);
+    if (hideCopies(shown, secrets) !== shown) return true;
+    // The result may turn out to be the name of a secret. It is judged once it is known.
+    if (isUnknown(leaf) && leaf.parts?.length === 1) return false;
+    if (isUnknown(leaf) && leaf.template !== null) return hasSecretForm(String(shown), false);
+    const isByName = keys.length === 0 && typeof shown === 'string' && isSecretField(output.name);
+    return (isByName && !isPublicText(shown)) || isSecretLeaf(shown, root, ['output', ...keys]);
+  };
+  let hasSecret = false;
+  const value = mapLeaves(output.value, (leaf, keys) => {
+    if (!isSecret(leaf as Value, keys)) return leaf;
+    hasSecret = true;
+    return REDACTED;
+  });
+  return hasSecret ? { ...output, value, isSecret: true } : output;
+}
+
+/** Also hides what a step's secret field takes from the playbook. Variables and results carry a mark of their own. */
+export function hideOutputs(outputs: readonly Output[], steps: readonly Step[]): readonly Output[] {
+  const written = steps
+    .flatMap(({ secrets }) => [...(secrets?.values() ?? [])])
+    .filter(({ refs, sources }) => refs.length === 0 && sources.every((source) => !source.startsWith('env.')))
+    .map((secret): Json | undefined => secret.reveal())
+    .filter((value) => typeof value === 'string');
+  return outputs.map((output) => hideOutput(output, written));
+}
