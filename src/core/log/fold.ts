@@ -7,6 +7,7 @@ import {
   type ExecutionId,
   type FieldMemory,
   type GuardPins,
+  IN_CLEAR,
   type Origin,
   type ProviderFact,
   type SecretResults,
@@ -33,6 +34,8 @@ export interface Owned {
   readonly loggedSources?: (() => Json) | undefined;
   /** The log's own values, where a run has hidden some that are secret now. As a function, they reach no JSON. */
   readonly loggedDesired?: (() => Json) | undefined;
+  /** The places of the secrets that the newest fact's row has in clear, and that reading has hidden. */
+  readonly inClear?: readonly string[] | undefined;
   /** The fact should be recorded again, because it has its sources in an older form. */
   readonly isRestated?: boolean | undefined;
   readonly lastExecutionId: ExecutionId;
@@ -425,6 +428,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     resourceType: fact.resource_type,
     resourceId: fact.resource_id ?? before?.resourceId ?? null,
     lastDesired: fact.desired,
+    inClear: fact[IN_CLEAR],
     lastExecutionId: fact.execution_id,
     origin: fact.origin ?? before?.origin ?? null,
     began: beganBy(fact, before),
@@ -517,7 +521,7 @@ export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
   if (fact.resource_id !== undefined && owned.resourceId !== fact.resource_id) return true;
   // A move to another playbook is worth a fact. Filling in a playbook name that older facts lack is not.
   if (fact.playbook !== undefined && owned.playbook !== null && owned.playbook !== fact.playbook) return true;
-  return !jsonEquals(owned.loggedDesired?.() ?? owned.lastDesired, fact.desired);
+  return owned.inClear !== undefined || !jsonEquals(owned.loggedDesired?.() ?? owned.lastDesired, fact.desired);
 }
 
 /**

@@ -16,13 +16,11 @@ const BASE64 = /^[\w+/-]+={0,2}$/;
 
 type PlaceTest = (root: Json, keys: Keys) => boolean;
 
-/** Returns a function that hides each string with one of the secrets in it, also encoded as in a URL or a body. */
+/** Returns a function that hides each string with one of the secrets in it, also in base64, as a body has it. */
 export function hidingTexts(secrets: readonly string[], mayHide: PlaceTest = () => true): (value: Json) => Json {
-  const long = secrets.filter(({ length }) => length >= SHORTEST_SECRET);
-  const forms = [...new Set(long.flatMap((text) => [text, encodeURIComponent(text.toWellFormed())]))];
-  if (forms.length === 0) return (value) => value;
+  if (secrets.length === 0) return (value) => value;
   return (value) => {
-    const copies = redactedPlaces(hideCopies(mapLeaves(value, withDecodedText) as Json, forms, SHORTEST_SECRET));
+    const copies = redactedPlaces(hideCopies(mapLeaves(value, withDecodedText) as Json, secrets, SHORTEST_SECRET));
     const places = copies.filter((keys) => !isHidden(memberAt(value, keys)) && mayHide(value, keys));
     return hideAt(
       value,
@@ -67,6 +65,12 @@ export function placesInClear(older: Json, newer: Json): readonly Keys[] {
     const value = memberAt(older, keys);
     return value !== '' && !holdsHidden(value) && secrets.has(placeText(older, keys));
   });
+}
+
+/** The places at which a claim's newest row has a value in clear that is secret by itself, or in the step's values. */
+export function secretsInClear({ lastDesired, loggedDesired, inClear = [] }: Owned, declared: Json): readonly string[] {
+  const logged = loggedDesired?.() ?? lastDesired;
+  return [...inClear, ...placesInClear(logged, declared).map((keys) => placeText(logged, keys))];
 }
 
 /** The texts of some facts and stack rows, newest first, that a later one of the same resource or stack hides. */

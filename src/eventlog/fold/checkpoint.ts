@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 28;
+export const CHECKPOINT_FORMAT = 29;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -82,6 +82,7 @@ function packOwned(owned: Owned) {
     owned.baselineBeforeAdoption ?? null,
     owned.createdAs ?? null,
     owned.guard ?? null,
+    owned.inClear ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -117,6 +118,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     baselineBeforeAdoption: fields[25] ?? undefined,
     createdAs: fields[26] ?? undefined,
     guard: fields[27] ?? undefined,
+    inClear: fields[28] ?? undefined,
   };
 }
 

@@ -1,7 +1,17 @@
-import type { Authority, FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
+import {
+  type Authority,
+  type FactOutcome,
+  type FactVerb,
+  IN_CLEAR,
+  type Origin,
+  type ProviderFact,
+} from '../../core/log/facts.ts';
 import { mayNameKey } from '../../core/log/former-encryption-keys.ts';
 import type { StackRow } from '../../core/log/stack-rows.ts';
-import { hideSecretPlaces } from '../../core/secrets/secret-keys.ts';
+import { placesInClear } from '../../core/secrets/logged-secrets.ts';
+import { hideSecretPlaces, isSecretLeaf } from '../../core/secrets/secret-keys.ts';
+import { mapLeaves, placeText } from '../../core/value-paths.ts';
+import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, listOf, mapMembers, objectOf } from '../../core/values/value.ts';
 import { type IntentBody, OPERATIONS, type RowItem, STATUSES } from '../event-log.ts';
 import { needsEarlierEntry } from '../migrations/migrate.ts';
@@ -173,10 +183,12 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   const { urn, provider, service, resource_type, verb, stack, outcome, execution_id: id, desired: raw = null } = value;
   // A stored row may have secrets in clear, whoever wrote it. A generic kind has public fields such as `secretKeyRef`.
   const isGeneric = provider === 'google' && String(resource_type).includes('.');
-  const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : toJson(withoutRowSecrets(raw));
+  const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : hideSecretArguments(toJson(withoutRowSecrets(raw)));
   const execution_id = typeof id === 'bigint' ? String(id) : id;
   const fact = { urn, provider, service, resource_type, verb, stack, desired, execution_id, outcome };
-  const fields: Record<string, unknown> = fact;
+  const fields: Record<string | symbol, unknown> = fact;
+  const inClear = holdsHidden(desired) ? placesInClear(toJson(raw), desired) : [];
+  if (inClear.length > 0) fields[IN_CLEAR] = inClear.map((keys) => placeText(desired, keys));
   const { guard } = value;
   for (const key of OPTIONAL_TEXTS) if (typeof value[key] === 'string') fields[key] = value[key];
   for (const key of OPTIONAL_FLAGS) if (typeof value[key] === 'boolean') fields[key] = value[key];
@@ -187,6 +199,18 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   if (isLosslessObject(guard) && isListOfTexts(Object.values(guard))) fields['guard'] = toJson(guard);
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
   return fact as ProviderFact;
+}
+
+/** The inputs with free text that becomes arguments of `yc`. No step can have a secret there. */
+const YC_ARGUMENTS = ['environment', 'command', 'args', 'payload'];
+
+function hideSecretArguments(desired: Json): Json {
+  if (!YC_ARGUMENTS.some((key) => key in objectOf(desired))) return desired;
+  return mapLeaves(desired, (leaf, keys) =>
+    YC_ARGUMENTS.includes(keys[0] ?? '') && typeof leaf === 'string' && isSecretLeaf(leaf, desired, keys)
+      ? REDACTED
+      : leaf,
+  ) as Json;
 }
 
 function isListOfTexts(value: LosslessJson | undefined): boolean {

@@ -1,8 +1,7 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { placesInClear } from '../../core/secrets/logged-secrets.ts';
+import { secretsInClear } from '../../core/secrets/logged-secrets.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { placeText } from '../../core/value-paths.ts';
 import { ownEntry } from '../facts/log-entries.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -27,8 +26,7 @@ export function secretsInLog(run: StepRun): readonly Diagnostic[] {
   const entry = ownEntry(run);
   const { secrets: declared } = run.item.declaration;
   if (entry === null || declared === undefined) return [];
-  const logged = entry.loggedDesired?.() ?? entry.lastDesired;
-  const places = new Set(placesInClear(logged, run.declared).map((keys) => placeText(logged, keys)));
+  const places = new Set(secretsInClear(entry, run.declared));
   const secrets = placedSecrets({ input: run.declared, secrets: declared });
   const exposed = secrets.filter(({ place, secret }) => places.has(place) && !secret.isLookAlike);
   if (exposed.length === 0) return [];

@@ -89,7 +89,7 @@ export const FACT_KEYS = {
       }),
     ),
   ),
-} satisfies Shape<keyof ProviderFact>;
+} satisfies Shape<keyof ProviderFact & string>;
 export const fact = named('fact', FACT_KEYS);
 
 const STEP_KEYS = {

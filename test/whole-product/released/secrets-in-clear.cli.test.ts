@@ -1,0 +1,60 @@
+// The log of 0.18.0 has the value of UPSTREAM in clear, for a service on Google and a container on Yandex.
+import { expect, test } from 'vitest';
+import { sha256Hex } from '../../../src/core/values/value.ts';
+import { FIRST_PREV } from '../../../src/eventlog/rows/hash-chain.ts';
+import { GOOGLE_STATE, type Left, LOG, openLeft, YC_STATE } from './left-folder.ts';
+
+const DSN = 'app:canary-of-dsn@tcp(db:3306)/shop';
+const REPORTS = [
+  ...['plan', 'plan --prune', 'drift', 'destroy', 'orphans', 'history'].map((verb) => `${verb} --stack env`),
+  'log show --stack env',
+  'log owned --stack env',
+  ...['service', 'container'].flatMap((step) => [`why ${step} --stack env`, `show ${step} --stack env`]),
+];
+
+/** `yc` takes no secret, so the container's step has to go. */
+const withoutContainer = (playbook: string) => playbook.slice(0, playbook.indexOf('  - step: container'));
+
+/** Gives the edited rows of a log the hashes that their release would have written. */
+function resealed(log: string): string {
+  let prev = FIRST_PREV;
+  return log.replace(/^(.*),"prev":"\w+","hash":"\w+"\}$/gm, (_, row: string) => {
+    const open = `${row},"prev":"${prev}"`;
+    prev = sha256Hex(`${open}}`);
+    return `${open},"hash":"${prev}"}`;
+  });
+}
+
+async function expectNoOldValue({ run }: Left) {
+  for (const line of REPORTS) {
+    const { code, document, stderr } = await run(line);
+    expect(code, `${line}: ${stderr}`).toBeLessThan(3);
+    expect(JSON.stringify(document) + stderr, line).not.toMatch(/canary-of-(env|dsn)/);
+  }
+}
+
+/** Returns the hint of the warning. */
+async function expectQuietUpgrade(left: Left): Promise<string> {
+  const warnings = async () => {
+    const { steps } = (await left.run('plan --stack env')).document;
+    return steps[0].diagnostics.filter(({ code }: { code: string }) => code === 'SECRET_IN_LOG');
+  };
+  const [warning] = await warnings();
+  expect(warning).toMatchObject({ severity: 'warning', detail: expect.stringContaining('env[UPSTREAM].value') });
+  await expectNoOldValue(left);
+  const logged = left.read(LOG).length;
+  const applied = await left.carryOut('plan --stack env');
+  expect([applied.code < 3, applied.writes], JSON.stringify(applied.document.diagnostics)).toEqual([true, []]);
+  expect(left.read(LOG).slice(logged)).not.toContain('canary-of');
+  expect(await warnings()).toEqual([]);
+  await expectNoOldValue(left);
+  return warning.hint;
+}
+
+test('a literal of a form that only later releases know is hidden and recorded again, and nothing is sent', async () => {
+  const left = await openLeft('0.18.0/kept');
+  for (const file of [LOG, GOOGLE_STATE, YC_STATE]) left.edit(file, (text) => text.replaceAll('canary-of-env', DSN));
+  left.edit(LOG, resealed);
+  left.edit('env.yaml', (text) => withoutContainer(text).replace('{{ env.UPSTREAM }}', DSN));
+  expect(await expectQuietUpgrade(left)).not.toContain('public_env');
+});
