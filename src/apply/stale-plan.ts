@@ -11,7 +11,7 @@ import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import type { ApplyRequest, NotApplied } from '../plan/engine-ports.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { refreshesLog } from '../plan/stack-log-rows.ts';
-import { progressOf } from './confirmation.ts';
+import { progressOf, variablesOf } from './confirmation.ts';
 
 interface LivePlan {
   readonly planning: Planning;
@@ -49,6 +49,7 @@ function mismatchOf({ planning, planned, log, request, begun }: StaleApply): Mis
   const open = plan.steps.filter((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);
   return {
     plannedBy,
+    variables: variablesOf(request),
     progress: progressOf(request, planned, begun),
     steps: open.map(({ address, change, held, dangers }) => ({
       address,

@@ -15,6 +15,7 @@ import { dangersOfLostData, deleteLosesData } from './dangers/lost-data.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { wordsOf } from './decide/new-title.ts';
+import { shownSecrets } from './decide/secret-notes.ts';
 import { ownDigest } from './digest/digest-input.ts';
 import type { FileReaders } from './engine-ports.ts';
 import { changesToAccept } from './facts/baselines.ts';
@@ -80,6 +81,7 @@ export function showStep(run: PlannedStep, readers?: FileReaders): PlanStep {
     namesNobody: namesNobody(item.declaration),
   };
   if (shown.unknown.length > 0) shown.withUnknowns = run.kind === 'read' ? [desired, step.input] : desired;
+  if (step.secrets !== undefined) shown.shownSecrets = shownSecrets(step);
   if (step.file?.packedNames) shown.packedNames = step.file.packedNames;
   if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
   if (run.change === 'replace') shown.resets = resetsOf(run);

@@ -20,7 +20,7 @@ import { InputValues } from './modules/input-values.ts';
 import { moduleOpener } from './modules/instance.ts';
 import { Outputs } from './modules/outputs.ts';
 import { emptyParseCache, type ParseCache } from './parse-cache.ts';
-import { type EnvListing, ExposedEnv } from './render/environment-variables.ts';
+import { type EnvListing, ExposedEnv, isForgeVariable } from './render/environment-variables.ts';
 import { KeyLevel } from './render/inherited-keys.ts';
 import { Needs } from './render/needs.ts';
 import type { RenderContext } from './render/render.ts';
@@ -352,6 +352,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const idle = entriesOf(context).filter(
     (entry) => entry.skip?.kind === 'disabled' || (entry.skip === null && entry.isEmptyLoop),
   );
+  const variables = [...context.variables.environment.asked].filter((name) => !isForgeVariable(name));
   const playbook = {
     path,
     name: written.name,
@@ -365,6 +366,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...listedFilesOf(open),
     ...emptyLoopsOf(open),
+    ...(variables.length > 0 && { variables }),
     ...(idle.length > 0 && { idleSteps: () => idle.map((entry) => builder.skipped(entry, 0)) }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };

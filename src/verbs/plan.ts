@@ -11,6 +11,7 @@ import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/identity/target-selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
+import { uncoveredVariablesNote } from '../plan/decide/secret-notes.ts';
 import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import { destroyWithNeeds } from '../plan/deletion/dependent-stacks.ts';
@@ -137,7 +138,10 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   const prepared = orderByFreedNames(destroyWithNeeds(blockUnresolved(intended, base), base), planning.ownership.model);
   const planned = await runPlan({ ...planning, prepared }, verb).finally(() => base.ahead?.drop());
   refuseUnknownRemovals(base, planned);
-  const diagnostics = withUnanswered(planned.plan.diagnostics, await unansweredIn(base, planned));
+  const diagnostics = [
+    ...withUnanswered(planned.plan.diagnostics, await unansweredIn(base, planned)),
+    ...uncoveredVariablesNote([...planned.steps.values()]),
+  ];
   const plan = { ...planned.plan, diagnostics, gaps: gapsOfPlan(base, planned) };
   return { ...planned, plan };
 }

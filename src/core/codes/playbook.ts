@@ -132,7 +132,7 @@ export const PLAYBOOK = {
   SECRET_MISPLACED: entry(
     'usage',
     'A secret stands where it would be shown',
-    "You used a secret in a place that plans or other processes can see: a resource's name, a condition, a loop, a key outside `input`, or most Yandex inputs. See docs/reference/secrets.md.",
+    "You used a secret in a place that plans or other processes can see: a resource's name, a condition, a loop, a key outside `input`, or most Yandex inputs. A variable under `expose_env` that nothing marks as a secret is also refused in a setting such as an image, under `default` or `is defined`, and beside a secret version's payload. See docs/reference/secrets.md.",
   ),
   PAYLOAD_MISSING: entry(
     'usage',
@@ -143,6 +143,10 @@ export const PLAYBOOK = {
   SECRET_IN_LOG: warn(
     'The event log has a secret in clear',
     'An earlier apply recorded the value while it was not a secret. The next apply records the resource without it, sends nothing for it, and ends this warning. A step that only reports records nothing, and keeps the warning. The old rows stay in the log.',
+  ),
+  VALUES_NOT_COVERED: note(
+    'Environment variables count as secrets',
+    'A variable under `expose_env` is a secret. The plan shows its name in place of its value, and `apply` sends the value that it has then. A variable under `public_env` is shown, and the digest covers it. See docs/reference/secrets.md.',
   ),
   SECRET_NOT_COMPARED: note(
     'A secret is not compared',

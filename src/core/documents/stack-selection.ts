@@ -91,6 +91,8 @@ export type TipConflict = {
 export interface Mismatch {
   readonly plannedBy: PlannedBy | undefined;
   readonly progress: Progress | null;
+  /** The environment variables that the playbooks read. */
+  readonly variables: readonly string[];
   /** The live plan's steps that are not done. `work` is the step's change, or `held` or `record`. */
   readonly steps: readonly { readonly address: string; readonly work: string; readonly isChangedOutside: boolean }[];
   /** The last applies of other plans, to the job's stacks and to those that they need. `at` is in milliseconds. */

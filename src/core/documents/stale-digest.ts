@@ -1,4 +1,6 @@
-// Two things that every refusal of a stale digest tells, in the terminal and on a pull request.
+// The things that every refusal of a stale digest tells, in the terminal and on a pull request.
+
+import { shortList } from '../diagnostics.ts';
 
 /** The release of infra that made a plan. Null if the stored plan or the comment names none. */
 export type PlannedBy = string | null;
@@ -8,6 +10,12 @@ export function otherReleaseText(plannedBy: PlannedBy | undefined, running: stri
   if (plannedBy === undefined || plannedBy === running) return '';
   const maker = plannedBy === null ? 'An earlier release' : `Release ${plannedBy}`;
   return `${maker} of infra made the reviewed plan, and this is ${running}. An upgrade can change a plan's digest.`;
+}
+
+/** The digest covers a public variable's value, and only the name of a secret one. Empty without variables. */
+export function variableListsText(variables: readonly string[]): string {
+  const names = shortList(variables.map((name) => `env.${name}`));
+  return variables.length === 0 ? '' : `The plan and the apply need the same public_env for ${names}.`;
 }
 
 /** How far the earlier applies of a plan have got. */

@@ -1,6 +1,7 @@
 // The public text of a secret is its string with a blank for each secret value, as in `run --safe {{ env.TOKEN }}`. The
 // digest covers it, a plan may show it, and `drift` compares it.
 
+import { type Reference, referenceText } from '../values/value.ts';
 import { blankSecrets } from './secret-forms.ts';
 
 export interface Blank {
@@ -14,21 +15,22 @@ export type PublicText = readonly (string | Blank)[];
 
 export const BLANKED_LITERAL: Blank = { expression: 'secret', hasLiteral: true };
 
-/** Stands for a blank while the recogniser reads the text. To that, it is a value like any other. */
-const WORD = 'b1ank0f5ecret';
-const NUMBERED_WORD = /b1ank0f5ecret(\d*)x/g;
+export function blankOf(result: Reference): Blank {
+  return { expression: `steps.${referenceText(result)}` };
+}
 
-export function sampleText(text: PublicText): string {
-  return text.map((part, at) => (typeof part === 'string' ? part : `${WORD}${at}x`)).join('');
+/** A blank with its position in the text. The recogniser leaves such a placeholder alone. */
+const PLACEHOLDER = /\{\{blank_at_(\w+)\}\}/;
+
+function withPlaceholders(text: PublicText): string {
+  return text.map((part, at) => (typeof part === 'string' ? part : `{{blank_at_${at}}}`)).join('');
 }
 
 /** Also blanks the secrets that are written out in the text, such as a URL's password. */
 export function withoutLiterals(text: PublicText): PublicText {
-  const sample = sampleText(text);
-  const blanked = blankSecrets(sample, `${WORD}x`);
-  const isSame = blanked.replace(NUMBERED_WORD, '') === sample.replace(NUMBERED_WORD, '');
-  const blankAt = (position: string) => text[Number.parseInt(position, 10)] ?? BLANKED_LITERAL;
-  return isSame ? text : blanked.split(NUMBERED_WORD).map((piece, at) => (at % 2 === 0 ? piece : blankAt(piece)));
+  return blankSecrets(withPlaceholders(text), '{{blank_at_literal}}')
+    .split(PLACEHOLDER)
+    .map((piece, at) => (at % 2 === 0 ? piece : (text[Number(piece)] ?? BLANKED_LITERAL)));
 }
 
 export function hasLiteral(text: PublicText): boolean {
@@ -40,9 +42,9 @@ export function hasLiteral(text: PublicText): boolean {
  * blank is a part of the secret, and so is an expression's operand.
  */
 export function withoutSecretWords(text: PublicText): PublicText {
-  return sampleText(text)
+  return withPlaceholders(text)
     .split(/([\s:/@=;&,"']+)/)
-    .map((word) => (word.includes(WORD) ? BLANKED_LITERAL : word));
+    .map((word) => (PLACEHOLDER.test(word) ? BLANKED_LITERAL : word));
 }
 
 export function printedText(text: PublicText): string {
@@ -59,7 +61,7 @@ export function hasWords(text: PublicText): boolean {
  * in a blank: that may be a key of several lines, or a command that somebody has added beside the secret.
  */
 export function hasPublicText(live: string, text: PublicText): boolean | undefined {
-  const pieces = sampleText(text).trim().split(NUMBERED_WORD);
+  const pieces = withPlaceholders(text).trim().split(PLACEHOLDER);
   const [first = '', ...others] = pieces.filter((_, at) => at % 2 === 0);
   const [whole, last] = [live.trim(), others.pop() ?? ''];
   if (pieces.length === 1) return whole === first;

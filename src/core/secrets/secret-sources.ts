@@ -26,6 +26,7 @@ import {
   type Value,
   type ValueObject,
 } from '../values/value.ts';
+import { blankOf, type PublicText } from './public-text.ts';
 import type { Secret, Secrets } from './secret.ts';
 import { redactedPlaces } from './secret-keys.ts';
 import { isOrigin, type Origin } from './secret-results.ts';
@@ -112,6 +113,11 @@ export function sourcesIn(values: ValueObject): readonly Value[] {
 
 export function sourcesByPlace(stored: Json): ReadonlyMap<string, readonly Json[]> {
   return new Map(parse(stored).map(({ name, from }) => [name, from]));
+}
+
+/** The hash of the text around the payload at a place. Null if the values record none. */
+export function formAt(values: Value | undefined, place: string): string | null {
+  return parse(storedSources(values)).find(({ name }) => name === place)?.form ?? null;
 }
 
 /** The places of the secrets that are made of results. With a `position` in the record, only the place there. */
@@ -271,6 +277,17 @@ export class ResolvedSecrets {
         'try the expression with a made-up value in `infra console` to see why',
       );
     }
+  }
+
+  /** The secret's public text, with each public result in place of its blank. */
+  textOf({ refs, publicText }: Secret): PublicText {
+    const results = refs.flatMap((ref) => {
+      const result = ref.isPayload ? undefined : this.#results.get(ref);
+      const isText = (typeof result === 'string' && result !== NO_SUCH_RESULT) || typeof result === 'number';
+      return isText ? [[blankOf(ref).expression, String(result)] as const] : [];
+    });
+    const filled = new Map(results);
+    return publicText().map((part) => (typeof part === 'string' ? part : (filled.get(part.expression) ?? part)));
   }
 
   /** Undefined in place of an error. A template that fails is reported when the secret is sent. */

@@ -1,4 +1,5 @@
 // The declared secrets that a run could not compare with their live values.
+
 import { shortList } from '../diagnostics.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
 import type { PresentObservation } from '../steps/action-spec.ts';
@@ -6,10 +7,11 @@ import type { Step } from '../steps/step.ts';
 import { memberAt, placeText } from '../value-paths.ts';
 import { holdsHidden, isHiddenSource } from '../values/redaction-marks.ts';
 import type { Json } from '../values/value.ts';
+import { hasWords } from './public-text.ts';
 import type { Secret } from './secret.ts';
 import { redactedPlaces } from './secret-keys.ts';
 import { isOrigin } from './secret-results.ts';
-import { placedSecrets, sourcesByPlace, storedSources } from './secret-sources.ts';
+import { formAt, placedSecrets, sourcesByPlace, storedSources } from './secret-sources.ts';
 
 /**
  * For each declared secret that the read did not compare with its live value, the keys that lead to it in `desired`.
@@ -25,7 +27,7 @@ export function uncomparedPlaces(
 /**
  * A declared secret that a run did not compare. `linked`: it comes from other steps alone, as a generated password
  * does, and a plan notices when they change. `supplied`: the user gives it, and the cloud does not return it. `unset`:
- * the cloud returns it, but this run lacks the value.
+ * the cloud returns it, but this run lacks the value, or can't compare the text around a linked one.
  */
 export interface UncomparedSecret {
   readonly address: string;
@@ -40,7 +42,7 @@ export interface UncomparedSecret {
 /** Without the step, as in a drift check from the log alone, the recorded sources tell a linked secret. */
 export function uncomparedSecretsOf(
   { address, step, desired }: { readonly address: string; readonly step: Step | undefined; readonly desired: Json },
-  live: Pick<PresentObservation, 'comparedSecrets' | 'resource'>,
+  live: Pick<PresentObservation, 'comparedSecrets' | 'sameTexts' | 'resource'>,
 ): readonly UncomparedSecret[] {
   return uncomparedPlaces(desired, live).map((keys) => {
     const [place, field] = [placeText(desired, keys), String(keys[0])];
@@ -49,9 +51,13 @@ export function uncomparedSecretsOf(
     const hasSources = sources !== undefined;
     // Somebody may have changed a secret result, and no plan would notice.
     const hasSecretResult = sources?.some((source) => isOrigin(source) || isHiddenSource(source));
-    if (!hasSecretResult && (secret === undefined ? hasSources : isFromSteps(secret)))
-      return { address, field, place, sort: 'linked' };
-    const isUnset = memberAt(live.resource, keys) !== undefined && !hasSources && secret?.reveal() === undefined;
+    const isReturned = memberAt(live.resource, keys) !== undefined;
+    if (!hasSecretResult && (secret === undefined ? hasSources : isFromSteps(secret))) {
+      const hasText = formAt(desired, place) !== null || hasWords(secret?.publicText() ?? []);
+      const mayBeEdited = isReturned && hasText && !live.sameTexts?.includes(keys.join('.'));
+      return { address, field, place, sort: mayBeEdited ? 'unset' : 'linked' };
+    }
+    const isUnset = isReturned && !hasSources && secret?.reveal() === undefined;
     if (!isUnset) return { address, field, place, sort: 'supplied' };
     return { address, field, place, sort: 'unset', missed: secret?.refs.length === 0 ? secret.sources : undefined };
   });

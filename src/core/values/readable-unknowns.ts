@@ -30,7 +30,7 @@ export const PLAIN_WORD = 'result';
 export const NO_SECRET = '$result';
 
 /** The pieces as one string, with `word` for each unknown one. */
-export function textWith(pieces: readonly Piece[], word: string): string {
+export function textWith(pieces: readonly (string | object)[], word: string): string {
   return pieces.map((piece) => (typeof piece === 'string' ? piece : word)).join('');
 }
 

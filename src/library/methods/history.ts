@@ -21,7 +21,7 @@ export async function history(call: Call): Promise<{ readonly report: HistoryRep
   const diagnostics: Diagnostic[] = [...workspace.config.notices];
   const warn = (found: Diagnostic) => diagnostics.push(found);
   const onFact = (fact: ProviderFact) => listener.names?.addFact(fact);
-  const request = { stack, since, until, limit, warn, onFact, onSuccess, hide: hidingVariables(workspace.config.env) };
+  const request = { stack, since, until, limit, warn, onFact, onSuccess, hide: hidingVariables(workspace.config) };
   const runs = await withLogs(call, workspace, async ({ log, parts }) => {
     const found = await findRuns(parts, request);
     // A mistyped stack would read as "nothing has changed".

@@ -94,6 +94,6 @@ async function liveValues(call: Call, { workspace, given, target, state }: Logge
   const { values, warnings } = await withReaders(call, workspace, lenders, (readers) =>
     readLiveValues({ ...request, readers }, claim),
   );
-  const live = objectOf(hidingVariables(workspace.config.env)(values));
+  const live = objectOf(hidingVariables(workspace.config)(values));
   return { live, warnings: completeHints({ ...call, loaded: own ?? null }, warnings) };
 }

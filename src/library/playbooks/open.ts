@@ -18,6 +18,7 @@ import { type Flags, flagWords } from '../flags.ts';
 import { missingPlaybookHint } from '../hints/missing-playbook.ts';
 import { applyCommandFor, asPlanned } from '../hints/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
+import type { ListedEnv } from '../run/secret-variables.ts';
 import type { System } from '../system/system.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
@@ -39,7 +40,7 @@ import { workloadsOfOtherStacks } from './workloads-of-other-stacks.ts';
 export async function openPlaybook(
   call: Call,
   paths = call.playbooks,
-  variablesFor = (env: Configuration['env']) => env,
+  variablesFor = (own: ListedEnv) => own,
 ): Promise<LoadedPlaybook> {
   const { host, flags } = call;
   const files = await readPlaybookFiles(host.cwd, paths, call.playbookTexts);
@@ -56,7 +57,7 @@ export async function openPlaybook(
     const typed = { ...loaded.source, workloads, ...(call.hasStackPlaybooks && { files: [] }) };
     return { ...loaded, typedSource: typed };
   };
-  const config = { ...granted, env: variablesFor(granted.env) };
+  const config = { ...granted, ...variablesFor(granted) };
   const chosen = flags.stack ?? config.stack;
   const usual = await openIn(config, chosen).catch(async (error: unknown) => {
     const loadIn = (stack: string) => openIn(selectStack(config, stack), stack);

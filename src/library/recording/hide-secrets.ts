@@ -8,7 +8,6 @@ import type { Rendered } from '../../core/secrets/secret.ts';
 import { mayBeCredential } from '../../core/secrets/secret-forms.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../core/secrets/secret-keys.ts';
 import { markedResults } from '../../core/secrets/secret-results.ts';
-import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-words.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   anchoredPath,
@@ -20,7 +19,7 @@ import {
   withoutPositions,
 } from '../../core/value-paths.ts';
 import { isHidden, isNamedMark, namedMark, REDACTED } from '../../core/values/redaction-marks.ts';
-import { display, type Json, type JsonObject } from '../../core/values/value.ts';
+import { display, type Json, type JsonObject, mapMembers } from '../../core/values/value.ts';
 import { withRecordedDiagnostics } from './diagnostics.ts';
 import type { LogSnapshot } from './log.ts';
 
@@ -107,7 +106,7 @@ export class Concealer {
     const results = markedResults(steps).map(({ path }) => pathKeys(path).slice(1));
     this.#secretPaths = [...new Set([...[...places, ...results].map(anchoredPath), ...droppedPaths])];
     this.log = this.#concealLog({ ...log, owned }, stacks);
-    this.env = shownVariables(env, steps, [...inputs].flatMap(textsOf));
+    this.env = shownVariables(env, steps);
   }
 
   readonly isPublic = (text: string): boolean => this.#public.has(text.trim());
@@ -161,14 +160,10 @@ function withoutSourceValues(fact: ProviderFact): ProviderFact {
   return { ...fact, desired: hideSourceValues(fact.desired) };
 }
 
-function shownVariables(env: JsonObject, steps: readonly Step[], shown: readonly string[]): JsonObject {
-  const sources = new Set(steps.flatMap(({ secrets }) => [...(secrets?.values() ?? [])].flatMap((one) => one.sources)));
-  const isShown = (name: string, value: string) =>
-    !sources.has(`env.${name}`) &&
-    (isPublicText(value) || (!isNamedLikeSecret(name) && shown.some((text) => text.includes(value))));
-  return Object.fromEntries(
-    Object.entries(env).map(([name, value]) => [name, isShown(name, String(value)) ? value : null]),
-  );
+/** A step may have made a public variable secret. */
+function shownVariables(env: JsonObject, steps: readonly Step[]): JsonObject {
+  const hidden = steps.flatMap(({ secrets }) => [...(secrets?.values() ?? [])].flatMap(({ variables }) => variables));
+  return mapMembers(env, (value, name) => (hidden.includes(name) ? null : value));
 }
 
 /** Gives a function that puts this run's secrets where a recording has their names. */

@@ -64,9 +64,9 @@ export async function withLogs<T>(
 
 /** The log, whose states have no secret variable's value. It also tells the listener of each state that is read. */
 function forReports({ listener: { names }, catalogues }: Call, { config }: Workspace, log: InspectableLog) {
-  const secrets = secretTextsOf(config.env);
+  const secrets = secretTextsOf(config);
   if (names === undefined && secrets.length === 0) return log;
-  names?.useVocabulary({ catalogues, hide: hidingVariables(config.env) });
+  names?.useVocabulary({ catalogues, hide: hidingVariables(config) });
   const told = (target: string) => (logged: LogState) => {
     const state = secrets.length === 0 ? logged : { ...logged, model: withoutVariables(logged.model, secrets) };
     names?.addState(target, state);

@@ -169,6 +169,7 @@ export function stackNames({ project }: Pick<Configuration, 'project'>): readonl
 function combine({ env, home }: System, project: ProjectConfig | null, caller: CallerConfig) {
   const allowed = env['INFRA_ALLOW_ENDPOINT']?.match(/[^\s,]+/g) ?? [];
   const origins = allowed.map((word) => endpointOrigin(word, 'INFRA_ALLOW_ENDPOINT'));
+  const names = [...new Set([...caller.exposeEnv, ...caller.publicEnv])];
   return {
     file: project?.path ?? null,
     stack: project?.stack ?? null,
@@ -177,8 +178,8 @@ function combine({ env, home }: System, project: ProjectConfig | null, caller: C
     eventlog: caller.eventlog ?? project?.eventlog ?? null,
     project,
     credentials: caller.credentials,
-    env: Object.fromEntries(caller.exposeEnv.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
-    envListing: { file: fromHome(callerConfigPath({ env, home }), home), names: caller.exposeEnv },
+    env: Object.fromEntries(names.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
+    envListing: { file: fromHome(callerConfigPath({ env, home }), home), names, publicNames: caller.publicEnv },
     allowedEndpoints: [...caller.allowEndpoints, ...origins],
     guard: caller.guard,
     stacks: caller.stacks,

@@ -30,6 +30,7 @@ export interface CallerConfig {
   readonly stacks: ReadonlyMap<string, CallerStack>;
   readonly eventlog: string | null;
   readonly exposeEnv: readonly string[];
+  readonly publicEnv: readonly string[];
   /** Origins such as http://127.0.0.1:8089. */
   readonly allowEndpoints: readonly string[];
   readonly guard: GuardSpec | null;
@@ -41,6 +42,7 @@ export const NO_CALLER_CONFIG: CallerConfig = {
   stacks: new Map(),
   eventlog: null,
   exposeEnv: [],
+  publicEnv: [],
   allowEndpoints: [],
   guard: null,
 };
@@ -138,7 +140,11 @@ export const CALLER_KEYS = {
     'For each stack, or pattern such as `pr-*`: the `credential` and the Yandex `settings` that commands without a playbook use, such as `drift --stack prod`.',
   ),
   eventlog: optional(LOG_URL, 'The event log of your runs: a path, or a URL that contains no password.'),
-  expose_env: optional(VARIABLES, 'The environment variables that templates may read as `env.<name>`.'),
+  expose_env: optional(VARIABLES, 'The secret environment variables that templates may read as `env.<name>`.'),
+  public_env: optional(
+    VARIABLES,
+    'The environment variables that templates may read as plain values. Plans show them, and the event log keeps them.',
+  ),
   allow_endpoints: optional(
     ORIGINS,
     "The origins, such as `http://127.0.0.1:8089`, that a playbook's `endpoint` may name without `--allow-endpoint`.",
@@ -158,6 +164,7 @@ export function parseCallerConfig(path: string, text: string): ConfigResult<Call
     stacks: readNamed(file, 'stacks', readStack),
     eventlog: file.setting('eventlog'),
     exposeEnv: file.setting('expose_env') ?? [],
+    publicEnv: file.setting('public_env') ?? [],
     allowEndpoints: file.setting('allow_endpoints')?.map((url) => new URL(url).origin) ?? [],
     guard: readGuard(file.root, 'config.yaml', file.findings)?.spec ?? null,
   });

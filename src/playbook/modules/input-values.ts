@@ -4,7 +4,7 @@ import { EXAMPLE_PLACES, isPlaceKey } from '../../core/steps/common-keys.ts';
 import { type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
 import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
-import { type InputSource, secretByKey, type Variables } from '../render/variables.ts';
+import type { InputSource, Variables } from '../render/variables.ts';
 import { isFromSet } from '../render/workload.ts';
 import { markResults, secretOfUnknown, sourceOfResult } from '../secrets/deferred-secrets.ts';
 import { unlessFailing } from '../template/expression.ts';
@@ -98,7 +98,7 @@ export class InputValues implements InputSource {
       isUntyped: (keys) => isFromSet(placeOf(keys)),
     };
     const sealByKey = (leaf: Rendered, keys: Keys) =>
-      secretByKey(leaf, keys) === leaf ? leaf : seal(leaf, keys, variables);
+      variables.secretByKey(leaf, keys) === leaf ? leaf : seal(leaf, keys, variables);
     const checked = input ? conform(value, input.spec, [name], check) : value;
     if (findings.failed) throw new PassedError(findings.list(), node);
     return mapLeaves(checked, sealByKey, [name]);
@@ -180,6 +180,7 @@ function tracedSources([name = '', ...below]: Keys, { tracing }: Variables): rea
 /** A variable that reaches a secret input is secret everywhere, and rendering then starts over. */
 function seal(leaf: Rendered, keys: Keys, variables: Variables): Rendered {
   if (leaf === null) return leaf;
+  if (leaf instanceof Secret) variables.environment.markFiltered(leaf.sources);
   if (leaf instanceof Secret) return leaf.refs.length === 0 ? leaf : markResults(leaf);
   const value = leaf as Value;
   // The step that reads a payload makes a secret of it.

@@ -1,26 +1,47 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import { wayToPublicEnv } from '../../core/secrets/public-env.ts';
+import { ENV, type RenderedObject, Secret, variablesIn } from '../../core/secrets/secret.ts';
+import { hasSecretForm } from '../../core/secrets/secret-forms.ts';
 import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-words.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
 import type { JsonObject } from '../../core/values/value.ts';
+import { TemplateError } from '../template/expression.ts';
 import { Missing, similarKey } from '../template/path-lookup.ts';
 
-const PREFIX = 'env.';
+/** The commit, branch, tag and numbers that GitHub and GitLab give to each job. They are public under either list. */
+const FORGE_VARIABLES: ReadonlySet<string> = new Set([
+  ...['GITHUB_SHA', 'GITHUB_REF', 'GITHUB_REF_NAME', 'GITHUB_HEAD_REF', 'GITHUB_BASE_REF'],
+  ...['GITHUB_RUN_ID', 'GITHUB_RUN_NUMBER', 'GITHUB_RUN_ATTEMPT'],
+  ...['CI_COMMIT_SHA', 'CI_COMMIT_SHORT_SHA', 'CI_COMMIT_BRANCH', 'CI_COMMIT_TAG'],
+  ...['CI_COMMIT_REF_NAME', 'CI_COMMIT_REF_SLUG', 'CI_MERGE_REQUEST_IID'],
+  ...['CI_PIPELINE_ID', 'CI_PIPELINE_IID', 'CI_JOB_ID'],
+]);
 
-/** The caller's config.yaml as a hint names it, and its `expose_env`. */
-export interface EnvListing {
-  readonly file: string;
-  readonly names: readonly string[];
+export function isForgeVariable(name: string): boolean {
+  return FORGE_VARIABLES.has(name);
 }
 
-/** The exposed variables, and which of them are secret. All playbooks of a plan share one. */
+/** The lists of variables in the caller's config.yaml. */
+export interface EnvListing {
+  /** As a hint names it. */
+  readonly file: string;
+  /** Those under `expose_env` or `public_env`. */
+  readonly names: readonly string[];
+  readonly publicNames: readonly string[];
+}
+
+/**
+ * The exposed variables. Each is secret, unless it is listed as public. A secret one is *unmarked* until its name, its
+ * value or a template says that it is secret: such a one may just lack its entry under `public_env`. All playbooks of a
+ * plan share one.
+ */
 export class ExposedEnv {
   readonly exposed: JsonObject;
   /** False for commands that send no secret: one that is not set is then left without a value. */
   readonly needsSecrets: boolean;
-  /** The variables that a secret place uses. Rendering starts over when it has found more. */
-  readonly usedAsSecret = new Set<string>();
+  /** The variables that a secret place or the filter `secret` uses. Rendering starts over when it has found more. */
+  readonly #marked = new Set<string>();
   /** The variables that a template has got a value or a stand-in for, other than as a whole payload. */
   readonly used = new Set<string>();
   /** Like `used`, but also those that a template has done without, as by `default`. */
@@ -33,7 +54,7 @@ export class ExposedEnv {
   constructor(
     exposed: JsonObject,
     needsSecrets: boolean,
-    listing: EnvListing | null = { file: '~/.config/infra/config.yaml', names: [] },
+    listing: EnvListing | null = { file: '~/.config/infra/config.yaml', names: [], publicNames: [] },
   ) {
     this.exposed = exposed;
     this.needsSecrets = needsSecrets;
@@ -42,7 +63,7 @@ export class ExposedEnv {
 
   /** It grows whenever a rendering finds something out that earlier templates should have known. */
   get discoveries(): number {
-    return this.usedAsSecret.size + [...this.payloads].filter((name) => this.#isNeededElsewhere(name)).length;
+    return this.#marked.size + [...this.payloads].filter((name) => this.#isNeededElsewhere(name)).length;
   }
 
   /** The value of `env`. While tracing, every variable is a secret, so that a result tells which ones it came from. */
@@ -50,7 +71,7 @@ export class ExposedEnv {
     return Object.fromEntries(
       Object.entries(this.exposed).map(([name, value]) => [
         name,
-        isTracing || this.#isSecret(name) ? Secret.of(value, PREFIX + name) : value,
+        isTracing || this.#isSecret(name) ? Secret.of(value, ENV + name) : value,
       ]),
     );
   }
@@ -62,10 +83,10 @@ export class ExposedEnv {
   /** Stands in for a secret variable that is empty or not set. Null: read the variable as usual. */
   standIn(name: string, isTracing: boolean): Secret | Missing | null {
     if (this.#textOf(name) !== '' || !(isTracing || this.#isSecret(name))) return null;
-    if (isTracing || !this.needsSecrets) return Secret.of(undefined, PREFIX + name);
+    if (isTracing || !this.needsSecrets) return Secret.of(undefined, ENV + name);
     if (!Object.hasOwn(this.exposed, name)) return null;
     const hint = `give ${name} its value; CI leaves a secret empty when the job has no access to it`;
-    return new Missing(`${PREFIX}${name} is a secret, and it is empty`, () => hint);
+    return new Missing(`${ENV}${name} is a secret, and it is empty`, () => hint + this.#orPublic(name));
   }
 
   /** Why a template can't read this variable. Null if it can. It never tells whether an unlisted one is set. */
@@ -74,11 +95,13 @@ export class ExposedEnv {
     const listing = this.#listing;
     const orDefault = this.#isSecret(name) ? '' : ', or use `| default(...)`';
     if (listing?.names.includes(name))
-      return new Missing(`${PREFIX}${name} is not set`, () => `set the environment variable ${name}${orDefault}`);
+      return new Missing(`${ENV}${name} is not set`, () => `set the environment variable ${name}${orDefault}`);
+    const isPlain = !this.#isSecret(name) && !isForgeVariable(name);
+    const lists = isPlain ? 'expose_env if it is a secret, else under public_env,' : 'expose_env';
     return new Missing(`env has no ${JSON.stringify(name)}`, (budget) =>
       listing === null
         ? '--untrusted hides every environment variable: use `| default(...)`'
-        : (similarKey(name, [this.exposed], budget) ?? `list ${name} under expose_env in ${listing.file}${orDefault}`),
+        : (similarKey(name, [this.exposed], budget) ?? `list ${name} under ${lists} in ${listing.file}${orDefault}`),
     );
   }
 
@@ -86,7 +109,7 @@ export class ExposedEnv {
   unsetSecret(template: string): Secret | null {
     const name = wholeVariable(template);
     return name !== undefined && this.#isSecret(name) && this.#textOf(name) === ''
-      ? Secret.of(undefined, PREFIX + name)
+      ? Secret.of(undefined, ENV + name)
       : null;
   }
 
@@ -98,10 +121,10 @@ export class ExposedEnv {
     const name = wholeVariable(template);
     if (name === undefined || isHidden(this.#textOf(name))) return null;
     this.payloads.add(name);
-    if (this.#textOf(name) !== '') return Secret.of(this.exposed[name], PREFIX + name);
+    if (this.#textOf(name) !== '') return Secret.of(this.exposed[name], ENV + name);
     if (this.#isNeededElsewhere(name)) return null;
     const whyMissing = this.needsSecrets ? this.#missingPayload(name) : null;
-    return new Secret({ sources: [PREFIX + name], whyMissing }, () => undefined);
+    return new Secret({ sources: [ENV + name], whyMissing }, () => undefined);
   }
 
   /** Another template could fall back on a default, and the plan would differ from that of a run with the variable. */
@@ -112,7 +135,7 @@ export class ExposedEnv {
   /** It never tells whether an unlisted variable is set. */
   #missingPayload(name: string): Diagnostic {
     const missing = (why: string, hint: string) =>
-      diagnostic('PAYLOAD_MISSING', `The apply needs ${PREFIX}${name} for the new version, and here ${why}.`, { hint });
+      diagnostic('PAYLOAD_MISSING', `The apply needs ${ENV}${name} for the new version, and here ${why}.`, { hint });
     const listing = this.#listing;
     if (listing === null) return missing('--untrusted hides it', `Give ${name} to the run that applies.`);
     if (Object.hasOwn(this.exposed, name))
@@ -126,21 +149,58 @@ export class ExposedEnv {
     return missing('it is not under expose_env', meant === null ? listIt : `${listIt} Or ${meant}`);
   }
 
-  /** Notes that these sources reach a secret place. */
+  /** Notes that these sources reach a secret place. That also makes a public variable secret, in all other places. */
   markSecret(sources: readonly string[]): void {
-    const names = sources.filter((source) => source.startsWith(PREFIX)).map((source) => source.slice(PREFIX.length));
-    for (const name of names) if (!isNamedLikeSecret(name)) this.usedAsSecret.add(name);
+    for (const name of variablesIn(sources)) if (!this.#isSecret(name) || this.isUnmarked(name)) this.#marked.add(name);
+  }
+
+  /** Notes that these sources pass through the filter `secret`. A public variable is hidden only there. */
+  markFiltered(sources: readonly string[]): void {
+    for (const name of variablesIn(sources)) if (this.isUnmarked(name)) this.#marked.add(name);
+  }
+
+  isUnmarked(name: string): boolean {
+    const text = this.#textOf(name);
+    const isNamed = isNamedLikeSecret(name) && (text === '' || !isPublicText(text));
+    return this.#isSecret(name) && !this.#marked.has(name) && !isNamed && !hasSecretForm(text, false);
+  }
+
+  /** Throws TemplateError for an unmarked variable: a review would show its default, and hide its value. */
+  refuseOptional(name: string): void {
+    if (!this.isUnmarked(name)) return;
+    const detail = `${ENV}${name} counts as a secret, so it can't stand under \`default\` or \`is defined\`.`;
+    throw new TemplateError('SECRET_MISPLACED', detail, this.wayToDecide([name]));
+  }
+
+  /** The hint for unmarked variables in a place that takes either a public value or a marked secret. */
+  wayToDecide(names: readonly string[]): string {
+    return `${wayToPublicEnv(names, this.#listing?.file)}; otherwise write {{ ${ENV}${names[0]} | secret }}`;
+  }
+
+  /** The hint for a secret in a place that takes none. Null if no variable is among its sources. */
+  wayToPublic(sources: readonly string[]): string | null {
+    const names = variablesIn(sources);
+    if (names.length === 0) return null;
+    const isInSecret = names.some((name) => this.#marked.has(name));
+    return `${wayToPublicEnv(names, this.#listing?.file)}${isInSecret ? ', and keep it out of secret fields' : ''}`;
+  }
+
+  #orPublic(name: string): string {
+    return this.isUnmarked(name) ? `. Or ${wayToPublicEnv([name], this.#listing?.file)}` : '';
   }
 
   /** The source of a string that is exactly one variable's value. */
   sourceOf(text: string): string | null {
     const name = Object.keys(this.exposed).find((one) => this.exposed[one] === text);
-    return name === undefined || text === '' ? null : PREFIX + name;
+    return name === undefined || text === '' ? null : ENV + name;
   }
 
   #isSecret(name: string): boolean {
-    const text = this.#textOf(name);
-    return this.usedAsSecret.has(name) || (isNamedLikeSecret(name) && (text === '' || !isPublicText(text)));
+    if (this.#marked.has(name)) return true;
+    if (isForgeVariable(name) || this.#listing?.publicNames.includes(name))
+      return hasSecretForm(this.#textOf(name), false);
+    // An unlisted variable has no value. Its name only decides whether a command without secrets can do without it.
+    return Object.hasOwn(this.exposed, name) || this.#listing?.names.includes(name) || isNamedLikeSecret(name);
   }
 
   #textOf(name: string): string {

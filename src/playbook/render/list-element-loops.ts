@@ -1,5 +1,6 @@
 // List elements of the form `{ $loop, $when, $value }`.
 
+import { usePublicValue } from '../../core/secrets/public-env.ts';
 import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { withDeclared } from '../../core/values/declared-results.ts';
@@ -106,7 +107,7 @@ function holds(when: TreeNode, iter: Iterators, scope: ElementScope): boolean {
 function decided(node: TreeNode, what: string, value: Rendered | undefined): Rendered | undefined {
   if (value instanceof Secret) {
     const detail = `${what} can't use the secret from ${value.sources.join(', ')}: the list would give it away.`;
-    throw new TemplateError('SECRET_MISPLACED', detail, 'use a public value, or ask `is defined`', node);
+    throw new TemplateError('SECRET_MISPLACED', detail, usePublicValue(value), node);
   }
   const declared = isPending(value) ? withDeclared(value as Value) : value;
   if (!isPending(declared)) return declared;

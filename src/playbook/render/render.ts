@@ -54,6 +54,7 @@ import { expandElement, type Iterators, isForm, type ListElement, refuseStrayFor
 import { findText } from './positions.ts';
 import { Reads } from './read-tracking.ts';
 import type { StepResults } from './step-results.ts';
+import { checkVariableUses } from './variable-uses.ts';
 import { type Variables, wayToPublic } from './variables.ts';
 
 export interface RenderContext {
@@ -215,7 +216,7 @@ export class Renderer implements Scope {
 
   refuseSecret(node: TreeNode, what: string, value: Rendered, wayOn?: string): undefined {
     const detail = `${what} can't use the secret from ${sourcesIn(value).join(', ')}: it would be shown and recorded.`;
-    const toPublic = wayToPublic(sourcesIn(value));
+    const toPublic = this.#context.variables.environment.wayToPublic(sourcesIn(value)) ?? wayToPublic(sourcesIn(value));
     const hint = wayOn === undefined ? toPublic : `${wayOn} Otherwise ${toPublic}.`;
     this.findings.add('SECRET_MISPLACED', detail, node, { hint });
     return undefined;
@@ -469,6 +470,7 @@ export class Renderer implements Scope {
   #template(written: string, isUsedWhole: boolean): Rendered {
     const text = this.speltOut(written);
     const template = this.#context.variables.compiler.compile(text);
+    checkVariableUses(template, this, this.#context.variables.environment);
     try {
       const value = evaluateTemplate(template, this);
       if (value === OMITTED) return value;

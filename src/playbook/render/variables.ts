@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import { usePublicValue } from '../../core/secrets/public-env.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-words.ts';
 import { isPlaceKey, PLACE_KEYS } from '../../core/steps/common-keys.ts';
@@ -36,6 +37,7 @@ import { type KeyLevel, placeValue } from './inherited-keys.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './list-element-loops.ts';
 import { Needs } from './needs.ts';
 import { Reads } from './read-tracking.ts';
+import { checkVariableUses } from './variable-uses.ts';
 
 export interface VariableSources {
   /** The playbook's file. Only workload values written there are templates. */
@@ -308,6 +310,7 @@ export class Variables implements Scope {
       this.compiler.compile(text),
       { budget, isTracing, needsSecrets, lookup, warn, noteJoined },
     ];
+    checkVariableUses(template, scope, this.environment);
     try {
       const value = evaluateTemplate(template, { ...scope, noteAttribute, probe: (read) => this.#reads.probe(read) });
       budget.charge(value);
@@ -405,7 +408,7 @@ export class Variables implements Scope {
   #compute({ node, iter }: ListElement, path: Path): Rendered {
     if (node.kind === 'scalar')
       return this.#isComputed(node)
-        ? secretByKey(this.#workloadTemplate(node, iter), path)
+        ? this.secretByKey(this.#workloadTemplate(node, iter), path)
         : this.#workloadValue(node, path);
     if (node.kind === 'map') {
       refuseStrayForm(node);
@@ -417,6 +420,12 @@ export class Variables implements Scope {
       .flatMap((item) => expandElement({ node: item, iter }, { budget: this.budget, render }))
       .map((element, index) => this.#compute(element, [...path, index]))
       .filter((item) => item !== OMITTED);
+  }
+
+  /** Also marks the secret variables under such a key. */
+  secretByKey(value: Rendered, path: Path): Rendered {
+    if (value instanceof Secret && !this.isTracing && isSecretKey(path)) this.environment.markFiltered(value.sources);
+    return secretByKey(value, path);
   }
 
   /** The list or condition of an element, which is never a template for another tool. */
@@ -445,13 +454,17 @@ export class Variables implements Scope {
   }
 }
 
-/** Makes a secret of a workload's `db_password`. Keys of labels, and of a map of secrets' names, say nothing. */
-export function secretByKey(value: Rendered, path: Path): Rendered {
+/** Keys of labels, and of a map of secrets' names, say nothing. */
+function isSecretKey(path: Path): boolean {
+  return isSecretField(String(path.at(-1))) && !/labels$|secret/i.test(String(path.at(-2)));
+}
+
+/** Makes a secret of a workload's `db_password`. */
+function secretByKey(value: Rendered, path: Path): Rendered {
   const text = asWritten(value);
-  if (typeof text !== 'string' || !isSecretField(String(path.at(-1)))) return value;
+  if (typeof text !== 'string' || !isSecretKey(path)) return value;
   const isForOtherTool = /\{\{.*\}\}/.test(text);
-  const isPublic = isPublicText(text) || /labels$|secret/i.test(String(path.at(-2)));
-  return isPublic || isForOtherTool ? value : secretOf(value as Known, formatPath(path));
+  return isPublicText(text) || isForOtherTool ? value : secretOf(value as Known, formatPath(path));
 }
 
 /** The hint for a misplaced secret. `DB_PASSWORD: db-password` may be a password, so only its map's name can clear it. */
@@ -459,8 +472,7 @@ export function wayToPublic([source = '']: readonly string[]): string {
   const path = source.split('.');
   const [map = '', key = ''] = path.slice(-2);
   const isInMap = path[0] === 'workload' && path.length > 2 && /^\w+$/.test(map);
-  if (!isInMap || !(secretByKey('a text', path) instanceof Secret))
-    return 'use a public value; if this one is no secret, rename it and keep it out of secret places';
+  if (!isInMap || !isSecretKey(path)) return usePublicValue({ sources: [source] });
   const holder = path.slice(0, -1).join('.');
   return `the key ${key} makes it a secret; if ${holder} holds the names of secrets, call it secret_${map}, and any input that takes it likewise`;
 }

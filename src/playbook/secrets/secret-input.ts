@@ -1,5 +1,5 @@
 import { compareText } from '../../core/graph.ts';
-import { hideAt } from '../../core/secrets/env-and-header-values.ts';
+import { hideAt, mayCarrySecret } from '../../core/secrets/env-and-header-values.ts';
 import {
   BLANKED_LITERAL,
   hasLiteral,
@@ -7,14 +7,14 @@ import {
   withoutLiterals,
   withoutSecretWords,
 } from '../../core/secrets/public-text.ts';
-import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
+import { ENV, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
 import { hasSecretForm } from '../../core/secrets/secret-forms.ts';
 import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { eachLeaf, isPosition, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
-import { NO_SECRET, PLAIN_WORD } from '../../core/values/readable-unknowns.ts';
+import { NO_SECRET, PLAIN_WORD, textWith } from '../../core/values/readable-unknowns.ts';
 import { isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { isUnknown, type Json, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import { sampleOf } from '../render/deferred-templates.ts';
@@ -23,7 +23,6 @@ import type { Renderer } from '../render/render.ts';
 import { sourcesIn } from '../template/secret-propagation.ts';
 import { nodeAt, type TreeNode } from '../yaml/tree.ts';
 import { secretOfUnknown, sourceOfResult } from './deferred-secrets.ts';
-import { SHORTEST } from './tokens.ts';
 
 interface InputOfStep {
   readonly step: string;
@@ -67,10 +66,10 @@ export class SecretInput {
     const { action, renderer, node } = this.#of;
     const secret = leaf instanceof Secret ? leaf : this.#secretByPlace(leaf as Value, keys);
     if (secret === null) return leaf;
-    this.#markVariables(this.#input, keys);
+    this.#markVariables(this.#input, keys, secret);
+    const text = this.#publicText(secret, keys);
     const place = `"${placeText(this.#input, keys)}"`;
-    const { inputs = [], mayBeSecret = [] } = action.secrets ?? {};
-    if (!action.traits?.findsSecretsByPlace && ![...inputs, ...mayBeSecret].includes(keys.join('.')))
+    if (!action.traits?.findsSecretsByPlace && !action.secrets?.inputs?.includes(keys.join('.')))
       renderer.refuseSecret(
         nodeAt(node, keys),
         `${place} of ${action.name}`,
@@ -83,9 +82,30 @@ export class SecretInput {
         nodeAt(node, keys),
         'give it a value, or leave it out',
       );
-    const text = this.#publicText(secret, keys);
-    this.#secrets.set(keys.join('.'), secret.with({ publicText: () => text }));
+    else this.#checkUnmarked(secret, keys, place);
+    const isShown =
+      secret.sources.length > 0 && this.#unmarkedIn(secret).length === secret.sources.length && !hasLiteral(text);
+    this.#secrets.set(keys.join('.'), secret.with({ publicText: () => text, isShown }));
     return REDACTED;
+  }
+
+  /** No review sees a secret, so a setting must not become one merely because nobody has listed it as public. */
+  #checkUnmarked(secret: Secret, keys: Keys, place: string): void {
+    const { renderer, node, environment } = this.#of;
+    const names = this.#unmarkedIn(secret);
+    if (names.length === 0) return;
+    // No plan reads a payload, so none could compare the string.
+    const isBesidePayload = secret.refs.some(({ isPayload }) => isPayload);
+    const takesSecrets =
+      mayCarrySecret(this.#input, keys) || hasSecretForm(textWith(secret.publicText(), PLAIN_WORD), false);
+    if (takesSecrets && !isBesidePayload) return;
+    const harm = isBesidePayload ? 'no plan would notice a new value' : 'no review would see this setting';
+    const detail = `${names.map((name) => ENV + name).join(', ')} in ${place} counts as a secret, so ${harm}.`;
+    renderer.findings.add('SECRET_MISPLACED', detail, nodeAt(node, keys), { hint: environment.wayToDecide(names) });
+  }
+
+  #unmarkedIn({ variables }: Secret): readonly string[] {
+    return variables.filter((name) => this.#of.environment.isUnmarked(name));
   }
 
   #publicText(secret: Secret, keys: Keys): PublicText {
@@ -118,10 +138,8 @@ export class SecretInput {
       const isFallback = traced.reveal() === undefined;
       return Secret.of(String(leaf), ...(isFallback ? [WRITTEN] : traced.sources));
     }
-    const isFromVariable = this.#isVariableInWriteOnlyField(String(leaf), keys);
-    if (leaf !== '' && !isFromVariable) this.#checkLiteral(keys);
-    const isRefused = this.#refusesLiteral(keys) && !isFromVariable;
-    return leaf === '' || isRefused ? null : Secret.of(String(leaf), WRITTEN);
+    if (leaf !== '') this.#checkLiteral(keys);
+    return leaf === '' || this.#refusesLiteral(keys) ? null : Secret.of(String(leaf), WRITTEN);
   }
 
   #countsAsSecret(leaf: string | number, keys: Keys): boolean {
@@ -130,8 +148,7 @@ export class SecretInput {
     return (
       this.#isMarked(keys) ||
       fieldMarks?.isNewerSecret?.(keys, leaf) ||
-      (traits?.findsSecretsByPlace && isSecretLeaf(leaf, this.#input, keys)) ||
-      this.#isVariableInWriteOnlyField(String(leaf), keys)
+      (traits?.findsSecretsByPlace === true && isSecretLeaf(leaf, this.#input, keys))
     );
   }
 
@@ -189,20 +206,10 @@ export class SecretInput {
     return this.#isMarked(keys) || (this.#of.action.traits?.findsSecretsByPlace === true && isSecretPlace(root, keys));
   }
 
-  /** The tables don't mark every secret. Such a variable is hidden in this field, and stays visible elsewhere. */
-  #isVariableInWriteOnlyField(text: string, keys: Keys): boolean {
-    const { environment, action } = this.#of;
-    const isInText = (value: string) => text === value || (value.length >= SHORTEST && text.includes(value.trim()));
-    return (
-      Object.values(environment.exposed).map(String).some(isInText) && action.fieldMarks?.isWriteOnly(keys) === true
-    );
-  }
-
-  /** A variable that reaches one secret place is secret everywhere. */
-  #markVariables(root: Rendered, keys: Keys): null {
-    const traced = this.#isSecretPlace(root, keys) ? memberAt(this.#traced, keys) : null;
-    if (traced instanceof Secret) this.#of.environment.markSecret(traced.sources);
-    return null;
+  /** A variable that reaches one secret place is secret everywhere. The trace also has the public ones. */
+  #markVariables(root: Rendered, keys: Keys, secret: Rendered = null): void {
+    if (this.#isSecretPlace(root, keys))
+      this.#of.environment.markSecret(sourcesIn([secret, memberAt(this.#traced, keys) ?? null]));
   }
 
   get #traced(): Rendered {

@@ -8,7 +8,7 @@ import { REDACTED } from '../../core/values/redaction-marks.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 
 /** A shorter secret could appear in other strings by chance. */
-export const SHORTEST = 8;
+const SHORTEST = 8;
 
 /** The token in the variable or file that an auth names, if it can be read. */
 export type TokenOf = (auth: AuthSpec) => string | null;

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import { usePublicValue } from '../../core/secrets/public-env.ts';
 import { isCollection, type Rendered, Secret, UNKNOWN_RESULT } from '../../core/secrets/secret.ts';
 import { isUnknown, OMITTED, type Reference, unknownOf, type Value } from '../../core/values/value.ts';
 import { isRenderedMap } from './combine-filter.ts';
@@ -211,7 +212,10 @@ function keyOf(expression: Expression, scope: Scope): Known {
   scope.budget.read(PARSING * textLength(key));
   if (!(key instanceof Secret)) return key;
   if (scope.isTracing === true) return key.reveal() ?? null;
-  throw invalid(`The secret from ${key.sources.join(', ')} can't be a key, because keys are shown.`);
+  throw invalid(
+    `The secret from ${key.sources.join(', ')} can't be a key, because keys are shown.`,
+    usePublicValue(key),
+  );
 }
 
 function writtenMember(expression: Expression, scope: Scope): Operand {

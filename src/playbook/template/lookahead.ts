@@ -36,7 +36,7 @@ export function visitPaths(template: Template, isWanted: (root: string) => boole
   }
 }
 
-function optionalOperand(expression: Expression): Expression | null {
+export function optionalOperand(expression: Expression): Expression | null {
   if (expression.kind === 'filter' && expression.name === 'default') return expression.operand;
   return expression.kind === 'test' && expression.test === 'defined' ? expression.operand : null;
 }

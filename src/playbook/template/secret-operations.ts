@@ -3,13 +3,14 @@
 import {
   BLANKED_LITERAL,
   type Blank,
+  blankOf,
   hasLiteral,
   type PublicText,
   withoutLiterals,
 } from '../../core/secrets/public-text.ts';
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isSecretLeaf } from '../../core/secrets/secret-keys.ts';
-import { isUnknown, piecesIn, referenceText, type Unknown, type Value } from '../../core/values/value.ts';
+import { isUnknown, piecesIn, type Unknown, type Value } from '../../core/values/value.ts';
 
 export interface Operation {
   /** For an error, which must not quote an operand. */
@@ -48,7 +49,7 @@ export function publicTextOf(value: Rendered): PublicText {
 function textOfUnknown(unknown: Unknown): PublicText {
   return piecesIn(unknown).map((piece) => {
     if (typeof piece === 'string') return piece;
-    if (!('from' in piece)) return { expression: `steps.${referenceText(piece)}` };
+    if (!('from' in piece)) return blankOf(piece);
     return { expression: `expression ${unknown.template?.fingerprint.slice(0, 12)}` };
   });
 }
@@ -66,7 +67,7 @@ export function blankFor(operands: readonly Rendered[], write: (operands: readon
       const isSecret = isSecretLeaf(member, value, [key]);
       isBlanked ||= isSecret;
       const text = isSecret ? BLANKED_LITERAL.expression : written(member);
-      return Array.isArray(value) ? text : `${JSON.stringify(key)}: ${text}`;
+      return Array.isArray(value) ? text : `${quoted(key)}: ${text}`;
     });
     return Array.isArray(value) ? `[${members.join(', ')}]` : `{${members.join(', ')}}`;
   };
@@ -75,7 +76,11 @@ export function blankFor(operands: readonly Rendered[], write: (operands: readon
 }
 
 function operandText(text: PublicText): string {
-  const joined = text.map((part) => (typeof part === 'string' ? JSON.stringify(part) : part.expression)).join(' ~ ');
+  const joined = text.map((part) => (typeof part === 'string' ? quoted(part) : part.expression)).join(' ~ ');
   const isSimple = text.length < 2 && (typeof text[0] !== 'object' || !joined.includes(' '));
-  return isSimple ? joined || '""' : `(${joined})`;
+  return isSimple ? joined || quoted('') : `(${joined})`;
+}
+
+function quoted(text: string): string {
+  return `'${text.replace(/['\\]/g, '\\$&')}'`;
 }

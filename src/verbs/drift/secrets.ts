@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { Secret } from '../../core/secrets/secret.ts';
 import { hideLike, redactedPlaces } from '../../core/secrets/secret-keys.ts';
-import { placedSecrets, ResolvedSecrets } from '../../core/secrets/secret-sources.ts';
+import { formAt, placedSecrets, ResolvedSecrets } from '../../core/secrets/secret-sources.ts';
 import { uncomparedPlaces } from '../../core/secrets/uncompared-secrets.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -19,11 +19,15 @@ export function withSecretsOf(step: Step | undefined, fromFact: Declaration): De
   return withSecrets(new Map(known), { ...fromFact, desired });
 }
 
-/** A value that only its form makes secret, with the public results that its fact has. Null if that lacks one. */
+/**
+ * The secret with the public results that its fact has. Only one that is secret by its form then has a value, and any
+ * other its public text. Null if the fact lacks a result, or was applied with another text.
+ */
 function withLoggedResults(secret: Secret, place: string, desired: JsonObject): Secret | null {
-  if (!secret.isByForm) return null;
-  const value = ResolvedSecrets.ofApplied(secret, place, desired)?.revealIfKnown(secret);
-  return value === undefined ? null : Secret.of(value, ...secret.sources);
+  const resolved = ResolvedSecrets.ofApplied(secret, place, desired);
+  if (resolved === null || formAt(desired, place) !== secret.form) return null;
+  const value = secret.isByForm ? resolved.revealIfKnown(secret) : undefined;
+  return Secret.of(value, ...secret.sources).with({ publicText: () => resolved.textOf(secret) });
 }
 
 /** Gives the declaration its hidden values, which are `known` by their places. */

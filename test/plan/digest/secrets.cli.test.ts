@@ -16,7 +16,7 @@ const OTHERS = [
 const RESULT = 'steps.account.resource.uniqueId';
 
 /** The digests of a service whose variable has the template, with each of the words in place of `WORD`. */
-async function digestsWith(name, template, words) {
+async function digestsWith(name: string, template: string, words: readonly string[]) {
   const { cloud, plan } = await openWatched();
   const digests = [];
   for (const word of words) {
@@ -26,7 +26,7 @@ async function digestsWith(name, template, words) {
     cloud.writeText('playbook.yaml', yamlText({ ...head, files: { start: 'start.sh' }, workload: { word }, workflow }));
     const planned = await plan();
     expect(planned.digest, JSON.stringify(planned)).toBeTypeOf('string');
-    expect(stepAt(planned, 'web').desired.template.containers[0].env[0].value).toBe('***redacted***');
+    expect(stepAt(planned, 'web')).toHaveProperty('desired.template.containers.0.env.0.value', '***redacted***');
     digests.push(planned.digest);
   }
   return digests;

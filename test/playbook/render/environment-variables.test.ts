@@ -9,16 +9,29 @@ function secretNames(environment: ExposedEnv, isTracing = false) {
   return Object.entries(environment.values(isTracing)).flatMap(([name, one]) => (one instanceof Secret ? name : []));
 }
 
-test('a variable is secret by its name, or once a secret place uses it', () => {
-  const environment = new ExposedEnv(EXPOSED, true);
-  expect(secretNames(environment)).toEqual(['DB_PASSWORD', 'API_TOKEN']);
+const LISTING = { file: 'config.yaml', names: [...Object.keys(EXPOSED), 'UNSET'], publicNames: ['TEAM'] };
+
+test('a variable is secret unless it is public, and a secret place makes a public one secret', () => {
+  const environment = new ExposedEnv({ ...EXPOSED, HOOK: 'made-up-hook', GITHUB_SHA: 'abc' }, true, LISTING);
+  expect(secretNames(environment)).toEqual(['DB_PASSWORD', 'API_TOKEN', 'HOOK']);
+  environment.markFiltered(['env.TEAM']);
+  expect(environment.secretTexts).not.toContain('shop');
   environment.markSecret(['env.TEAM', 'env.DB_PASSWORD', 'steps.key.value']);
-  expect([...environment.usedAsSecret]).toEqual(['TEAM']);
   expect(environment.secretTexts).toEqual(expect.arrayContaining(['made-up-word', 'shop']));
 });
 
+test('a secret variable is unmarked until its name, its value or a template marks it', () => {
+  const exposed = { ...EXPOSED, HOOK: 'a', OTHER: 'b', DATABASE: 'postgres://app:word@db' };
+  const environment = new ExposedEnv(exposed, true, LISTING);
+  const unmarked = () => [...Object.keys(exposed), 'UNSET', 'UNLISTED'].filter((name) => environment.isUnmarked(name));
+  expect(unmarked()).toEqual(['HOOK', 'OTHER', 'UNSET']);
+  environment.markFiltered(['env.HOOK']);
+  environment.markSecret(['env.OTHER']);
+  expect(unmarked()).toEqual(['UNSET']);
+});
+
 test('a trace takes every variable for a secret', () => {
-  expect(secretNames(new ExposedEnv(EXPOSED, true), true)).toEqual(Object.keys(EXPOSED));
+  expect(secretNames(new ExposedEnv(EXPOSED, true, LISTING), true)).toEqual(Object.keys(EXPOSED));
 });
 
 test('an empty secret is missing only for a command that sends secrets', () => {

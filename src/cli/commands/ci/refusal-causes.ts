@@ -8,7 +8,7 @@ import {
   selectedForJob,
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
-import { otherReleaseText, progressText } from '../../../core/documents/stale-digest.ts';
+import { otherReleaseText, progressText, variableListsText } from '../../../core/documents/stale-digest.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { isUrn } from '../../../core/steps/address.ts';
@@ -114,7 +114,7 @@ const NO_SIGN =
   "The event log shows no cause. Usually another merge has changed these stacks between this pull request's last plan and its merge.";
 
 function mismatchText(
-  { plannedBy, progress, steps, applies, published }: Mismatch,
+  { plannedBy, progress, variables, steps, applies, published }: Mismatch,
   reviewTime: number | null,
   later: readonly string[],
   diagnostics: readonly Diagnostic[],
@@ -146,7 +146,8 @@ function mismatchText(
     published,
     (list) => `Another run has published outputs of ${list} that are new to this job's stacks.`,
   );
-  const cause = [causes.length > 0 ? causes : likely].flat().join(' ') || (ofRelease === '' ? NO_SIGN : '');
+  const noSign = `${NO_SIGN} ${plain(variableListsText(variables))}`.trim();
+  const cause = [causes.length > 0 ? causes : likely].flat().join(' ') || (ofRelease === '' ? noSign : '');
   const refusal = 'This job wrote nothing, because its plan is no longer the reviewed one.';
   const replaced = about(
     progress?.replaced ?? [],

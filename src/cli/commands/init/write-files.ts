@@ -131,7 +131,7 @@ function variableWarnings({ usedEnv, applyOnlyEnv }: AccessUpdate): readonly str
   const warning = (names: readonly string[], whoNeeds: string) =>
     names.length === 0
       ? []
-      : `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}${whoNeeds} each variable, and a config.yaml that lists it under expose_env: docs/ci.md of infra shows how.`;
+      : `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}${whoNeeds} each variable, and a config.yaml that lists it under expose_env, or under public_env if it is no secret: docs/ci.md of infra shows how.`;
   return [
     warning(usedEnv, ". The pipeline's jobs need"),
     warning(applyOnlyEnv, ' just to add secret versions. Only the apply job needs'),

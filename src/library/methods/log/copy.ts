@@ -1,9 +1,9 @@
 import { infra } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { copyLog } from '../../../eventlog/copy.ts';
-import { ExposedEnv } from '../../../playbook/render/environment-variables.ts';
 import type { CopiedLog } from '../../../views/model/verbs/log.ts';
 import type { Call } from '../../run/call.ts';
+import { secretTextsOf } from '../../run/secret-variables.ts';
 import { withLog, withLogs } from '../../wiring/logs.ts';
 import { eventlogSource, openWorkspace } from '../../workspace/workspace.ts';
 
@@ -26,7 +26,7 @@ export async function logCopy(call: Call, { fromUrl, toUrl }: CopyOptions): Prom
   const target = { ...workspace, eventlog: eventlogSource(toUrl, host.cwd, true) };
   const options = {
     mapForeign: call.catalogues.toOurs,
-    secrets: new ExposedEnv(workspace.config.env, false).secretTexts,
+    secrets: secretTextsOf(workspace.config),
   };
   const report = await withLogs(call, source, ({ chained: from }) =>
     withLog(call, target, async (to) => {

@@ -3,11 +3,11 @@ import type { HistoryEntry } from '../../../core/documents/reports.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import { textsHiddenLater } from '../../../core/secrets/logged-secrets.ts';
 import { isWithin } from '../../../core/steps/address.ts';
-import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
+import { type ExactJson, isJsonObject, type Json } from '../../../core/values/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../../eventlog/history.ts';
 import type { Flags } from '../../flags.ts';
 import type { Call } from '../../run/call.ts';
-import { hidingVariables } from '../../run/secret-variables.ts';
+import { hidingVariables, type ListedEnv } from '../../run/secret-variables.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 
@@ -27,7 +27,7 @@ export async function logShow(call: Call): Promise<History> {
     const isFiltered = flags.stack !== null || flags.targets.length > 0;
     return limit === null || isFiltered ? filtered(log, flags, warn) : newestRows(parts, limit, warn);
   });
-  const entries: readonly HistoryEntry[] = historyEntries(call, rows, workspace.config.env);
+  const entries: readonly HistoryEntry[] = historyEntries(call, rows, workspace.config);
   for (const [index, { item }] of entries.entries()) {
     const target = rows[index]?.entry.target;
     if (item.kind === 'fact') listener.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
@@ -84,7 +84,7 @@ function isNamed({ urn, address }: { readonly urn: string; readonly address: str
 export function historyEntries(
   { listener }: Call,
   rows: readonly HistoryRow[],
-  env: JsonObject,
+  env: ListedEnv,
 ): readonly HistoryEntry[] {
   const newestFirst = rows.map(({ entry }) => entry.item).reverse();
   for (const item of newestFirst) {

@@ -1,4 +1,5 @@
 // `plan --record` and `plan --replay`.
+
 import { failure } from '../../../core/diagnostics.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { stacksOfPlaybooks } from '../../../plan/declared/in-playbook.ts';
@@ -9,6 +10,7 @@ import { Player } from '../../recording/player.ts';
 import { Recorder } from '../../recording/recorder.ts';
 import { type Call, keepingResult } from '../../run/call.ts';
 import { type Planned, planAndStore, runPlaybook, withPlaybookRun } from '../../run/playbook-run.ts';
+import { type ListedEnv, publicValuesOf } from '../../run/secret-variables.ts';
 import { VERSION } from '../../version.ts';
 
 export interface RecordedPlan extends Planned {
@@ -30,7 +32,7 @@ export async function recordPlan(call: Call, file: string): Promise<RecordedPlan
   const save = async (): Promise<string | null> => {
     const { playbook, options, config } = loaded;
     const stacks = stacksOfPlaybooks([playbook], options);
-    const recording = tape.recording({ steps: playbook.steps, stacks, env: config.env });
+    const recording = tape.recording({ steps: playbook.steps, stacks, env: publicValuesOf(config) });
     if (recording === null) return null;
     const recordedAt = new Date(host.now()).toISOString();
     await writeRecording(host.cwd, file, { infra: VERSION, recorded_at: recordedAt, ...recording });
@@ -65,10 +67,14 @@ export async function replayPlan(call: Call, file: string): Promise<Planned> {
   );
 }
 
-/** A variable whose value was not recorded has the caller's `own`, or else a stand-in. */
-function replayedVariables({ listener }: Call, recorded: JsonObject, own: JsonObject): JsonObject {
+/** A recorded value is public. Any other variable has the caller's own value, or else a stand-in. */
+function replayedVariables({ listener }: Call, recorded: JsonObject, { env: own, envListing }: ListedEnv): ListedEnv {
   const values = Object.entries(recorded).map(([name, value]) => [name, value ?? own[name] ?? null] as const);
   const lacking = values.filter(([, value]) => value === null).map(([name]) => `env.${name}`);
   if (lacking.length > 0) listener.note(`Not recorded, and replaced by a stand-in: ${lacking.join(', ')}.`);
-  return Object.fromEntries(values.map(([name, value]) => [name, value ?? `stand-in-for-${name}`]));
+  const publicNames = [...envListing.publicNames, ...Object.keys(recorded).filter((name) => recorded[name] !== null)];
+  return {
+    env: Object.fromEntries(values.map(([name, value]) => [name, value ?? `stand-in-for-${name}`])),
+    envListing: { ...envListing, publicNames },
+  };
 }

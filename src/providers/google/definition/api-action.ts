@@ -27,7 +27,7 @@ export function apiAction(fields: Declaration['fields'], action: ApiAction): Act
       problems: unfit.every(({ isFormat }) => isFormat) ? [...unfit, ...(action.check?.(values) ?? [])] : unfit,
     };
   };
-  return { ...action, parse, generic: { isWriteOnly: () => false } };
+  return { ...action, parse, generic: {} };
 }
 
 /** A modifier such as `revision` may stand beside `input` if the action has an input of that name. */

@@ -116,7 +116,6 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
   return {
     fieldShapes: () => Object.assign({}, ...api.collections().map((one) => shapesBelow(new Field(one)))),
     labelTest: api.rules.shortForm.labelTest,
-    isWriteOnly: has((field) => field.isWriteOnly),
     isSecret: has((field) => field.isSecret),
     refusesLiteral: has((field) => field.refusesLiteral),
     isNewerSecret: (keys, value) => {

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { usePublicValue } from '../../../core/secrets/public-env.ts';
 import { SOURCES, withDeclaredSources } from '../../../core/secrets/secret-sources.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../../core/steps/action-spec.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
@@ -144,7 +145,7 @@ function withSecrets(parsed: ParsedInput, { resource, spec }: GoogleAction, step
   const locator = ['name', 'parent', 'project'].find((key) => step.secrets?.has(key));
   if (locator !== undefined || isInUrn) {
     const detail = "A secret can't be part of a resource's name or key: those are shown and recorded.";
-    const hint = 'use a public value; if this one is no secret, rename it and keep it out of secret places';
+    const hint = usePublicValue({ sources: [...step.secrets.values()].flatMap(({ sources }) => sources) });
     const path = locator === undefined ? [] : [locator];
     return { ...parsed, problems: [{ code: 'SECRET_MISPLACED', path, detail, hint, isFormat: false }] };
   }

@@ -27,6 +27,7 @@ import { withDangersInShort } from '../plan/danger-values.ts';
 import { keptLines, keptSections } from '../plan/kept-grants.ts';
 import { openEditCounts, openEditLines } from '../plan/open-edits.ts';
 import { preflightSummary } from '../plan/preflight.ts';
+import { withShownSecrets } from '../plan/shown-secrets.ts';
 import {
   countDoubts,
   doubtAbout,
@@ -77,7 +78,10 @@ const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : co
 
 export function planView(planned: Plan, given: PlanOptions): View {
   const options = { ...given, places: planned.place_names };
-  const plan = { ...planned, steps: planned.steps.map((step) => withReadableUnknowns(step, options)) };
+  const plan = {
+    ...planned,
+    steps: planned.steps.map((step) => withShownSecrets(withReadableUnknowns(step, options))),
+  };
   const successions = wantsEverything(options) || options.brief ? undefined : successionsIn(planned);
   const dangers = stepDangerLines(
     withDangersInShort(plan.steps, options).map((step) => withShortFormerLinks(step, successions)),

@@ -71,7 +71,6 @@ export function checkingRule(list: keyof typeof SIDES, action: ActionDefinition)
   return {
     ...action,
     generic: {
-      isWriteOnly: () => false,
       isNewerSecret: ([side = '', ...keys], value) => isNewerSecret(value, schemaOfSide(side).atKeys(keys)),
     },
     parse: (step: Step) => {
