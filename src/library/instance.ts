@@ -28,6 +28,7 @@ import { givenPlaybooks, isPlainObject } from './instance/given-playbooks.ts';
 import { type FailureDocument, InfraError } from './instance/infra-error.ts';
 import { type FlagValues, INSTANCE_FLAGS, PLANNED_FLAGS, readOptions } from './instance/options.ts';
 import { callMethod, type OptionsOf, type ResultOf } from './methods.ts';
+import type { Call } from './run/call.ts';
 import { debugLeak, type System } from './system/system.ts';
 import { idleFlags } from './unused-flags.ts';
 
@@ -62,6 +63,8 @@ const OWN_OPTIONS: Partial<Record<MethodName, readonly string[]>> = {
 interface Instance {
   readonly host: System;
   readonly defaults: FlagValues;
+  /** By digest: the objects and values of its plans, which a stored plan lacks. */
+  readonly planned: Map<unknown, Pick<Call, 'playbookTexts' | 'plannedSets'>>;
 }
 
 export async function openInstance(system: System, given: unknown): Promise<Infra> {
@@ -79,6 +82,7 @@ export async function openInstance(system: System, given: unknown): Promise<Infr
   const close = async (): Promise<void> => {
     isClosed = true;
     await Promise.all(running);
+    instance.planned.clear();
   };
   const names = Object.keys(DOCUMENTS) as MethodName[];
   const methods = Object.fromEntries(names.map((name) => [name, (options: unknown) => start(name, options)]));
@@ -94,7 +98,7 @@ async function readInstance(system: System, given: unknown): Promise<Instance> {
   const openStdin = () => {
     throw failure('USAGE', "The library does not read the program's stdin.", 'give the path of the event log');
   };
-  return { host: { ...system, cwd: await folderOf(system, options['cwd']), openStdin }, defaults };
+  return { host: { ...system, cwd: await folderOf(system, options['cwd']), openStdin }, defaults, planned: new Map() };
 }
 
 /** Without symbolic links, as the folder of a process is. */
@@ -110,7 +114,7 @@ async function call<Name extends MethodName>(instance: Instance, name: Name, giv
   const { host } = instance;
   const written = optionsObject(name, given);
   const { signal, onEvent } = controlsOf(written);
-  const { options, warnings } = checkOptions(instance, name, written);
+  const { options, warnings, lacking } = checkOptions(instance, name, written);
   const listener = new EventFeed(onEvent, () => host.now());
   for (const warning of warnings) listener.warnNow(warning);
   const abort = new AbortListener(signal);
@@ -119,6 +123,7 @@ async function call<Name extends MethodName>(instance: Instance, name: Name, giv
     .finally(() => abort.dispose());
   const { events, json } = endingOf(name, ended);
   const document = detached(withDiagnostics(json, await listener.end(events)));
+  if (lacking !== null && 'digest' in document) instance.planned.set(document.digest, lacking);
   abort.requireWholeResult();
   if (ended instanceof MethodFailure) throw new InfraError(document as FailureDocument, ended.exitCode);
   if ('error' in ended.report) {
@@ -145,8 +150,8 @@ function expectedFailure(error: unknown): MethodFailure {
   throw cause;
 }
 
-/** Checks a program's options, and adds those of `openInfra`. The warnings are about options without effect. */
-function checkOptions<Name extends MethodName>({ defaults }: Instance, name: Name, written: Options) {
+/** Checks a program's options, and adds those of `openInfra`. The warnings are about options without effect. `lacking` is for `Instance.planned`. */
+function checkOptions<Name extends MethodName>({ defaults, planned }: Instance, name: Name, written: Options) {
   const operands = operandsOf(name, written);
   const own = ['playbooks', 'signal', 'onEvent', ...(OWN_OPTIONS[name] ?? [])];
   const values = readOptions({ name, flags: METHOD_FLAGS[name], own }, written);
@@ -154,8 +159,12 @@ function checkOptions<Name extends MethodName>({ defaults }: Instance, name: Nam
   const hasStacks = values.all === true || values.stacks !== undefined;
   const replaced = hasStacks ? ['stack'] : isStoredPlan ? PLANNED_FLAGS : [];
   const inherited: FlagValues = omit(defaults, replaced);
+  const flags = flagsFrom((flag) => values[flag] ?? inherited[flag]);
+  const { playbookTexts } = operands;
+  const hasValues = ['plan', 'apply'].includes(name) && (Boolean(playbookTexts?.size) || flags.sets.length > 0);
   return {
-    options: { ...flagsFrom((flag) => values[flag] ?? inherited[flag]), ...operands } as OptionsOf<Name>,
+    options: { ...flags, ...operands, ...(isStoredPlan && planned.get(values.confirm)) } as OptionsOf<Name>,
+    lacking: hasValues ? { playbookTexts, plannedSets: flags.sets } : null,
     warnings: idleFlags(name, { operands: operands.playbooks, flags: flagsFrom((flag) => values[flag]) }),
   };
 }

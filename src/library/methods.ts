@@ -50,7 +50,7 @@ type FlagsOf<Name extends MethodName> = Name extends keyof typeof METHOD_FLAGS
   : FlagName;
 
 /** The options that are no flags: the playbooks, and the method's second parameter, such as the URN of `forget`. */
-export type OperandsOf<Name extends MethodName> = Partial<Pick<Call, 'playbooks' | 'playbookTexts'>> &
+export type OperandsOf<Name extends MethodName> = Partial<Pick<Call, 'playbooks' | 'playbookTexts' | 'plannedSets'>> &
   (Parameters<Method<Name>> extends [Call, infer Own] ? Own : unknown);
 
 /** A flag that is left out has its default. */
@@ -77,6 +77,7 @@ export async function callMethod<Name extends MethodName>(
     flags,
     playbooks: options.playbooks ?? [],
     playbookTexts: options.playbookTexts,
+    plannedSets: options.plannedSets,
     deadline: withTimeLimit(new AbortController().signal, flags.timeoutMs),
     catalogues: new ProviderCatalogues(),
     parseCache: emptyParseCache(),

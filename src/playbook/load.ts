@@ -90,6 +90,8 @@ export interface LoadResult {
   readonly modules?: PlaybookFile['modules'];
   /** The variables of the playbook's templates, for `infra console`. */
   readonly scope?: RenderContext;
+  /** The paths in the workload that its outputs, and the steps that run, have read. */
+  readonly workloadReads?: readonly string[];
 }
 
 /** A playbook before any template is rendered. */
@@ -319,6 +321,8 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const outputs = new Outputs(written.outputs, context)
     .list()
     .map((one) => ({ ...one, value: tokens.hideIn(one.value) }));
+  // Skipped steps are rendered below, but no plan shows their inputs.
+  const workloadReads = [...context.variables.workloadReads];
   const built: Step[] = [];
   for (const entry of entriesOf(context)) {
     if (entry.skip?.kind === 'disabled') continue;
@@ -369,7 +373,8 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(variables.length > 0 && { variables }),
     ...(idle.length > 0 && { idleSteps: () => idle.map((entry) => builder.skipped(entry, 0)) }),
   };
-  return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
+  const read = { data: open.dataFiles, modules: open.used?.files, workloadReads };
+  return { playbook, partial: null, diagnostics, scope: context, ...read };
 }
 
 function emptyLoopsOf({ context }: OpenPlaybook): Pick<Playbook, 'emptyLoops'> {

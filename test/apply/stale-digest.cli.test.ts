@@ -34,14 +34,15 @@ test.each([
   editStored(cloud, digest, (stored) => ({ ...stored, infra }));
   const other = await refusalOf(cloud, 'playbook.yaml', '--confirm', digest);
   expect([other.detail, other.differences]).toEqual([expect.stringMatching(start), []]);
+  cloud.declare([topic('old'), topic('new')]);
   expect(await cloud.report('apply --confirm', digest)).toMatchObject({ code: 0, summary: { changed: 1 } });
 });
 
-test("another release's stored playbook that no longer loads is not called damaged", async () => {
+test("the refusal of another release's plan names that release first if its playbook no longer loads", async () => {
   const cloud = await openProjectWith([topic('old')]);
   const digest = await cloud.digestOf('apply playbook.yaml');
-  const source = (stored: Record<string, unknown>) => ({ ...Object(stored['source']), text: 'workflow: 1' });
-  editStored(cloud, digest, (stored) => ({ ...stored, infra: undefined, source: source(stored) }));
+  editStored(cloud, digest, (stored) => ({ ...stored, infra: undefined }));
+  cloud.writeText('playbook.yaml', 'workflow: 1');
   expect((await refusalOf(cloud, '--confirm', digest)).detail).toMatch(/^An earlier release(?!.*damaged)/);
 });
 

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { InfraEvent, OpenOptions, PlanOptions } from '@stateless-infra/infra';
 import { describe, expect, it } from 'vitest';
@@ -39,6 +39,20 @@ async function rejection(call: Promise<unknown>): Promise<InfraError> {
   if (error instanceof InfraError) return error;
   return expect.unreachable(`no InfraError: ${JSON.stringify(error)}`);
 }
+
+it('remembers the objects and values of its plans, which the stored plans lack', async () => {
+  const { cwd, host, infra } = await open();
+  const playbooks = [{ ...SHOP, workload: { unread: '' } }];
+  const { digest } = await infra.plan({ playbooks, set: ['unread=hunter2X'] });
+  await infra.plan({ playbooks: [playbookOf([topic('later')])] });
+  expect(readFileSync(join(cwd, `.infra/emulator/plans/${digest}.json`), 'utf8')).not.toMatch(/apiVersion|hunter/);
+  const other = await openInstance(host, { cwd, emulator: true });
+  expect((await rejection(other.apply({ confirm: digest }))).diagnostics).toMatchObject([{ code: 'CONFIRM_REQUIRED' }]);
+  expect((await infra.apply({ confirm: digest })).summary.changed).toBe(2);
+  // An apply that was given the objects can be resumed by its digest.
+  await other.apply({ playbooks, set: ['unread=hunter2X'], confirm: digest });
+  expect((await other.apply({ confirm: digest })).summary.changed).toBe(0);
+});
 
 it('takes a stack through its life, with the documents of --format json, and prints nothing', async () => {
   const { cwd, host, infra } = await open();

@@ -18,7 +18,8 @@ test('a changed output alone is a change: it is shown, and the digest covers it'
   expect((await stacks.cloud.json(`apply --stack base --confirm ${digest}`)).differences).toEqual([
     { address: 'base:outputs.team', field: 'output', then: '"blue" -> "red"', now: '"blue" -> "green"' },
   ]);
-  // The stored plan has the reviewed value, and can be confirmed twice.
+  writeBase(stacks, { ...OUTPUTS, team: 'red' });
+  // The reviewed value can be confirmed twice.
   for (const _ of [1, 2]) expect((await stacks.runFlat(`apply --confirm ${digest}`)).code).toBe(0);
   expect(published(stacks)).toEqual({ team: 'red', topic: TOPIC });
 });

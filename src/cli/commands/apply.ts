@@ -9,10 +9,7 @@ import { showPlanOrApply } from '../show-plan.ts';
 
 export const command: CommandSpec = {
   operands: [
-    [
-      '[playbook...]',
-      'the playbooks (default: as for plan; with a digest and no stack, the copies that plan has stored)',
-    ],
+    ['[playbook...]', 'the playbooks (default: as for plan; with a digest and no stack, those of the stored plan)'],
   ],
   flags: [...METHOD_FLAGS.apply, ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],

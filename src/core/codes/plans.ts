@@ -92,10 +92,6 @@ export const PLANS = {
     'A permission to read is not granted yet',
     "The caller can't read this step's resource, but another step of the plan grants it a role that may allow that.",
   ),
-  PLAYBOOK_CHANGED: warn(
-    'The playbook has changed since this plan',
-    'You edited the playbook after you planned. If you name no playbook, `apply --confirm` applies the files as they were at the time of the plan, without your edit. In a script or in CI it does so without asking.',
-  ),
   RECORD_MISMATCH: note(
     'The log decided the change',
     'The event log is the reason why the plan differs from the one that you confirmed. Either this run uses a different log, or another run has since recorded something for these steps.',

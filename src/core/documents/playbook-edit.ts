@@ -51,8 +51,6 @@ export interface PlaybookEdit {
     readonly path: string;
     readonly passages: readonly EditedPassage[] | null;
   }[];
-  /** If `passages` are withheld: the position of the line that may hold a secret. Not part of the JSON. */
-  readonly secretAt?: string | undefined;
   /** Whether the files were really changed. False while the edit is only shown for review. */
   readonly isWritten: boolean;
 }

@@ -4,11 +4,12 @@ import type { Output, Step } from '../steps/step.ts';
 import { type Keys, mapLeaves } from '../value-paths.ts';
 import { REDACTED } from '../values/redaction-marks.ts';
 import { display, isUnknown, type Json, type Value } from '../values/value.ts';
+import { Secret, WRITTEN } from './secret.ts';
 import { hasSecretForm } from './secret-forms.ts';
 import { hideCopies, isSecretLeaf } from './secret-keys.ts';
 import { isPublicText, isSecretField } from './secret-words.ts';
 
-type NamedOutput = Pick<Output, 'name' | 'value'> & { readonly isSecret?: boolean };
+type NamedOutput = Pick<Output, 'name' | 'value' | 'secrets'> & { readonly isSecret?: boolean };
 
 /**
  * Hides each part that is a secret by its form, its key or the output's name, or that contains one of the `secrets`. An
@@ -25,13 +26,14 @@ export function hideOutput<T extends NamedOutput>(output: T, secrets: readonly s
     const isByName = keys.length === 0 && typeof shown === 'string' && isSecretField(output.name);
     return (isByName && !isPublicText(shown)) || isSecretLeaf(shown, root, ['output', ...keys]);
   };
-  let hasSecret = false;
+  const found: Secret[] = [];
   const value = mapLeaves(output.value, (leaf, keys) => {
     if (!isSecret(leaf as Value, keys)) return leaf;
-    hasSecret = true;
+    found.push(Secret.of(display(leaf as Value), WRITTEN));
     return REDACTED;
   });
-  return hasSecret ? { ...output, value, isSecret: true } : output;
+  if (found.length === 0) return output;
+  return { ...output, value, isSecret: true, secrets: [...(output.secrets ?? []), ...found] };
 }
 
 /** Also hides what a step's secret field takes from the playbook. Variables and results carry a mark of their own. */

@@ -17,11 +17,12 @@ import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { isUrn, withinStack } from '../../core/steps/address.ts';
 import { CONFIG_NAME } from '../../playbook/config/project.ts';
-import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
+import { type Operands, whyOperandsAreNeeded } from '../../playbook/files/operands.ts';
 import { SHELL_PIPE } from '../../playbook/files/read-bytes.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
 import { type Flags, flagWords, hasSeveralStacks, OVERRIDE_FLAGS, STACKS_FLAGS } from '../flags.ts';
 import { stackNames } from '../workspace/configuration.ts';
+import { planFolders } from '../workspace/infra-folder.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { emulatorHint, withoutConsoleLinks, withoutRealCloud, withRealCloudWarning } from './emulator-hints.ts';
 
@@ -127,7 +128,7 @@ function authWords(run: HintContext, stack: string | null): readonly string[] {
   const { flags, host, loaded } = run;
   if (!loaded || flags.emulator || hasSeveralStacks(flags)) return [];
   const isOthers = stack !== stackOfRun(run) && stackNames(loaded.config).length > 0;
-  // A stored plan may have been made in another folder, and a program's playbook has no file.
+  // Neither a pipe nor a program's playbook can be named again.
   const { files } = loaded.source;
   const isReadable = files.every(({ path }) => !SHELL_PIPE.test(path) && existsSync(resolve(host.cwd, path)));
   return isOthers || !isReadable ? [] : sourceWords({ ...(loaded.typedSource ?? loaded.source), files });
@@ -241,8 +242,13 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
   const verb = planned === 'plan' ? 'apply' : planned;
   const own = [...callerWords(flags), ...flagWords(flags, 'preflight')];
   // Only `apply` can find a saved plan by its digest alone.
-  if (verb === 'apply' && isSaved && hasTexts(loaded.source) && isFoundFrom(loaded.config.file, host.cwd))
+  const isFound = verb === 'apply' && isSaved && isFoundFrom(loaded.config.file, host.cwd);
+  if (isFound && whyOperandsAreNeeded(loaded.source, planFolders(host.cwd, loaded.config.file)) === null)
     return shellCommand(['infra', verb, ...own]);
+  // With neither a playbook nor a stack, `apply` would look for the stored plan.
+  const namesNothing = verb === 'apply' && flags.stack === null && !hasSeveralStacks(flags);
+  const operands =
+    namesNothing && loaded.typedSource?.files.length === 0 ? sourceWords(loaded.source) : typedWords(loaded);
   const options = flagWords(
     flags,
     'stack',
@@ -259,7 +265,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'write',
     'baseline',
   );
-  return shellCommand(['infra', verb, ...typedWords(loaded), ...options, ...own]);
+  return shellCommand(['infra', verb, ...operands, ...options, ...own]);
 }
 
 /** Flags that a stored plan never keeps, because only the caller may set them. */
@@ -275,12 +281,17 @@ function typedWords({ typedSource, source }: Pick<LoadedPlaybook, 'source' | 'ty
 }
 
 /** The playbooks and their workload. */
-function sourceWords({ files, sets, workloads }: PlanSource): readonly string[] {
+function sourceWords({ files, sets, workloads }: Operands): readonly string[] {
   return [
-    ...files.map(({ path }) => pathWord(path)),
+    ...files.map(({ path }) => pathWord(pipeWord(path))),
     ...sets.flatMap((set) => ['--set', set]),
-    ...workloads.flatMap(({ path }) => ['--workload', path]),
+    ...workloads.flatMap(({ path }) => ['--workload', pipeWord(path)]),
   ];
+}
+
+/** The shell has replaced `<(...)` with a path that leads nowhere once the run has ended. */
+function pipeWord(path: string): string {
+  return SHELL_PIPE.test(path) && path !== '/dev/stdin' ? '<(...)' : path;
 }
 
 /** A run of a stored plan with the flags that it was planned with, so that its hints repeat them. */

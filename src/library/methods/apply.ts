@@ -11,7 +11,7 @@ import { openSelected, openStoredStacks } from '../playbooks/load-joined-stacks.
 import { noteApply } from '../playbooks/no-op-applies.ts';
 import { openStoredPlan } from '../playbooks/open.ts';
 import { inStack, withUsualPlaybook } from '../playbooks/resolve-stack-flag.ts';
-import { changedPlaybookWarning, keepPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
+import { keepPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { type Applied, applyPlan } from '../run/apply-plan.ts';
 import type { Call } from '../run/call.ts';
 import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
@@ -48,7 +48,6 @@ export async function apply(given: Call): Promise<ApplyResult> {
   return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run): Promise<ApplyResult> => {
     const reviewed = await reviewedPlan(run, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
-    if (!hasPlaybook && !(await mayApplyStoredFiles(run))) return { kind: 'declined' };
     const { successOf, onAlreadyApplied } = call;
     return applyPlan(run, { confirm, reviewed, objections: await objectionsOfJob(run), successOf, onAlreadyApplied });
   });
@@ -67,14 +66,6 @@ function planCommand({ playbooks: paths, hasStackPlaybooks, flags }: Call): Advi
   const playbooks = hasStackPlaybooks ? [] : paths.map(pathWord);
   const sets = flags.sets.flatMap((set) => ['--set', { placeholder: `${set.split('=', 1)[0]}=<value>` }]);
   return infra('plan', ...playbooks, ...flagWords(flags, 'stack', ...STACKS_FLAGS, 'workloads'), ...sets);
-}
-
-/** Warns if the files have changed since the plan stored them. Only a person at a terminal is asked. */
-async function mayApplyStoredFiles(run: PlaybookRun): Promise<boolean> {
-  const warning = await changedPlaybookWarning(run);
-  if (warning === null) return true;
-  run.listener.warnNow(warning);
-  return !run.prompter?.canAsk() || (await agreed(run, 'Apply the earlier plan all the same?'));
 }
 
 function requireSavedSince(savedAt: string | null, earliest: number): void {
@@ -97,16 +88,13 @@ async function askAndApply(run: PlaybookRun): Promise<ApplyResult> {
   const isIdle = !hasChanges(plan) && !(reviewed.onlyRefreshes && run.ports.log.writable);
   if (isRefused || policyErrorsOf(plan.steps).length > 0) return { kind: 'shown', plan };
   if (isIdle) {
-    await keepPlan(run.loaded, reviewed, run.host.now());
+    await keepPlan(run, reviewed);
     noteApply(run.loaded, plan, run.host.now());
     return { kind: 'shown', plan };
   }
-  if (hasWork(plan) && !(await agreed(run, questionAbout(plan, 'Apply exactly this?')))) return { kind: 'declined' };
+  const agrees = () => run.prompter?.agrees(questionAbout(plan, 'Apply exactly this?'), run.request.settings.stop);
+  if (hasWork(plan) && (await agrees()) !== true) return { kind: 'declined' };
   return applyPlan(run, { confirm: plan.digest, reviewed });
-}
-
-async function agreed({ prompter, request }: PlaybookRun, question: string): Promise<boolean> {
-  return (await prompter?.agrees(question, request.settings.stop)) === true;
 }
 
 function whyUnread({ change, held, diagnostics, address, source }: PlanStep): readonly Diagnostic[] {

@@ -1,7 +1,7 @@
 // The playbooks that a stack last applied. Its facts have the digests of their plans, and a stored plan has the paths
-// and values. Neither is trusted: they only choose among the files below the current folder.
+// and values. Neither is trusted: they only choose among the files of the project, and those below the current folder.
 import { existsSync } from 'node:fs';
-import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { sentence } from '../../core/command-hints.ts';
 import { failure, shortList } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -11,7 +11,8 @@ import { timeOf } from '../../eventlog/rows/row-order.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan } from '../../plan/store/plan-store.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
-import { isHiddenSet, type PlanSource, readPlaybookFiles, setKey } from '../../playbook/files/playbook-files.ts';
+import { isHiddenSet, type Operands, type PlanFolders, setKey } from '../../playbook/files/operands.ts';
+import { readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import { playbookNameIn } from '../../playbook/files/playbook-name.ts';
 import { stackNotice } from '../../verbs/watching/owned-report-parts.ts';
 import type { Call } from '../run/call.ts';
@@ -77,12 +78,13 @@ async function lastApplies(
   claims: readonly Owned[],
 ) {
   const log = await openLogEarly(call, workspace, workspace.eventlog);
-  const { folder, config } = workspace;
+  const { folder } = workspace;
+  const { folders } = folder;
   await folder.check();
   const storedPlan = once(
     async (digest: string) =>
-      (await loadPlan(folder.plans, digest)) ??
-      ('plans' in log ? loadSharedPlan(log.plans, dirname(folder.root), digest, call.host.now()) : null),
+      (await loadPlan(folder.plans, digest, folders)) ??
+      ('plans' in log ? loadSharedPlan(log.plans, digest, folders, call.host.now()) : null),
   );
 
   const sought = new Set(claims.flatMap(({ playbook }) => playbook ?? []));
@@ -103,7 +105,7 @@ async function lastApplies(
     const stored = await storedPlan(digest);
     if (stored === null || stored.options.stacks !== undefined) break;
     if (stored.verb === 'destroy') continue;
-    const apply = recovered(call, config, stored);
+    const apply = recovered(call, folders, stored);
     // The file may have got another `metadata.name` before a newer apply.
     const isOutdated = apply.playbooks.every((path) => applies.some(({ playbooks }) => playbooks.includes(path)));
     const found = isOutdated ? own : await playbookNames(call, apply.playbooks);
@@ -117,7 +119,7 @@ async function lastApplies(
 }
 
 async function playbookNames({ host }: Call, paths: readonly string[]): Promise<readonly string[]> {
-  return (await readPlaybookFiles(host.cwd, paths)).flatMap(({ text }) => playbookNameIn(text ?? '') ?? []);
+  return (await readPlaybookFiles(host.cwd, paths)).flatMap(({ text }) => playbookNameIn(text) ?? []);
 }
 
 /** An apply with the names of its playbooks. */
@@ -145,30 +147,22 @@ function loggedApplies({ lastApplies = [] }: LogState, ofStack: string): readonl
 }
 
 /** The call's own `--set` and `--workload` take the place of the stored ones. */
-function recovered(
-  { host: { cwd }, flags }: Call,
-  config: Configuration,
-  { source, options }: StoredPlan,
-): EarlierApply {
-  // Without infra.yaml, plans are stored in the folder in which they were made, even if that has moved since.
-  const wasMadeHere = config.file === null || source.files.every((file) => resolve(cwd, file.path) === file.fullPath);
-  const playbooks = source.files.map(({ path, fullPath }) => {
-    const found = fileBelow(cwd, wasMadeHere ? path : fullPath);
-    if (found !== null) return found;
-    const detail = `No playbook is given, and the last apply had ${path}, which is no file below the current folder.`;
+function recovered({ flags }: Call, folders: PlanFolders, { source, options }: StoredPlan): EarlierApply {
+  const playbooks = source.files.map(({ path }) => {
+    if (isOwnFile(path, folders)) return path;
+    const detail = `No playbook is given, and the last apply had ${path}, which is no file of the project.`;
     throw failure('USAGE', detail, NAME_THEM);
   });
   const workloadFile = ({ path }: { readonly path: string }) => {
-    const found = wasMadeHere || isAbsolute(path) ? fileBelow(cwd, path) : null;
-    if (found !== null) return found;
-    const detail = `The last apply had --workload ${path}, which is no file below the current folder.`;
+    if (isOwnFile(path, folders)) return path;
+    const detail = `The last apply had --workload ${path}, which is no file of the project.`;
     throw failure('USAGE', detail, 'give each --workload again');
   };
   const workloads = flags.workloads.length > 0 ? flags.workloads : source.workloads.map(workloadFile);
   return { playbooks, values: { stack: options.stack, sets: recoveredSets(source, flags.sets), workloads } };
 }
 
-function recoveredSets(source: PlanSource, given: readonly string[]): readonly string[] {
+function recoveredSets(source: Operands, given: readonly string[]): readonly string[] {
   const stored = source.sets.filter((set) => !given.map(setKey).includes(setKey(set)));
   const lost = stored.filter(isHiddenSet).map((set) => `--set ${setKey(set)}`);
   if (lost.length === 0) return [...stored, ...given];
@@ -176,10 +170,10 @@ function recoveredSets(source: PlanSource, given: readonly string[]): readonly s
   throw failure('USAGE', detail, `add ${lost.map((flag) => `${flag}=<value>`).join(' ')}`);
 }
 
-/** The path from the current folder. Null if there is no such file, or if the path or a link leads out. */
-function fileBelow(cwd: string, path: string): string | null {
+/** False if there is no such file, or if the path or a link leads out. */
+function isOwnFile(path: string, { project, cwd }: PlanFolders): boolean {
   const full = resolve(cwd, path);
-  return existsSync(full) && isInside(realPathOf(full), realPathOf(cwd)) ? relative(cwd, full) : null;
+  return existsSync(full) && [project, cwd].some((folder) => isInside(realPathOf(full), realPathOf(folder)));
 }
 
 function joined(call: Call, stack: string, applies: readonly EarlierApply[]): Call {

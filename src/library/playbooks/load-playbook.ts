@@ -3,7 +3,7 @@ import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
-import { mentions } from '../../playbook/files/playbook-files.ts';
+import { mentions, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
@@ -13,7 +13,8 @@ import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { publisherOf, readNeeds } from './needed-outputs.ts';
 import { playbooksReading } from './shared-workloads.ts';
 
-export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
+export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'options'> & {
+  readonly source: PlanSource;
   /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
   readonly isBystander?: boolean;
   /** Leaves the steps out, and with them the need for their inputs. */
@@ -99,7 +100,11 @@ async function loadWithNeeds(
       data: results[index]?.data,
       modules: results[index]?.modules,
     }));
-    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
+    const workload = {
+      variables: results.flatMap((result) => result.scope?.variables ?? []),
+      reads: results.flatMap(({ workloadReads = [] }) => workloadReads),
+    };
+    return { playbook: combinePlaybooks(first, others), diagnostics, scope, workload, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';
   const more = results.flatMap(({ partial }) => (partial ? partialErrors({ catalogues, options, verb }, partial) : []));

@@ -136,7 +136,7 @@ function withLacking(
 async function declaredOutputs({ host }: Call, config: Configuration): Promise<readonly string[] | null> {
   try {
     const files = await readPlaybookFiles(host.cwd, await configuredPaths(host.cwd, config));
-    const parts = files.flatMap(({ text }) => outputNamesIn(text ?? '') ?? []);
+    const parts = files.flatMap(({ text }) => outputNamesIn(text) ?? []);
     return files.length === 0 || parts.length < files.length ? null : combinedOutputs(parts).map(({ name }) => name);
   } catch (error) {
     if (error instanceof DiagnosticError) return null;
@@ -191,7 +191,7 @@ export async function publisherOf(
   const neededBy = stacksNeeding(stacks, stack);
   if (neededBy.length === 0) return null;
   const real = (path: string) => realpath(resolve(host.cwd, path)).catch(() => resolve(host.cwd, path));
-  const own = await Promise.all(source.files.map(({ fullPath }) => real(fullPath)));
+  const own = await Promise.all(source.files.map(({ path }) => real(path)));
   const listed = await Promise.all((await configuredPaths(host.cwd, selectStack(config, stack))).map(real));
   const isWhole = listed.every((path) => own.includes(path));
   return { stack, neededBy, isNeededBy: (other) => allNeedsOf(stacks, other).has(stack), outputs, isWhole };

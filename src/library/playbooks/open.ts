@@ -4,15 +4,14 @@ import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/engine-ports.ts';
 import type { StoredPlan } from '../../plan/store/plan-store.ts';
 import { addInputFiles, unreadFileNotes, withReadableFiles } from '../../playbook/files/input-files.ts';
+import { isHiddenSet, mapPaths, type Operands, setKey, whyOperandsAreNeeded } from '../../playbook/files/operands.ts';
 import {
-  hasTexts,
+  isObjectPath,
   NO_SOURCE,
   type PlanSource,
   readNonEmptyFile,
   readPlaybookFiles,
-  storableSource,
 } from '../../playbook/files/playbook-files.ts';
-import { passwordsBeside, secretPlaceText } from '../../playbook/files/written-out-secrets.ts';
 import { writtenTokens } from '../../playbook/secrets/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import { missingPlaybookHint } from '../hints/missing-playbook.ts';
@@ -22,6 +21,7 @@ import type { ListedEnv } from '../run/secret-variables.ts';
 import type { System } from '../system/system.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
+import { planFolders } from '../workspace/infra-folder.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
 import { checkCredentialNames, knownTokens } from './credential-names.ts';
@@ -30,7 +30,7 @@ import { withForgottenStack } from './missing-stack-hint.ts';
 import { withMovedSteps } from './moved-step-hint.ts';
 import { overruledByPlaybook, overruledByStoredPlan } from './overridden-flags.ts';
 import { ownStackOf, refuseOtherStacks, stackWorkloads } from './resolve-stack-flag.ts';
-import { asStalePlan, planToApply } from './stored-plan.ts';
+import { asFileOfPlan, namingOtherRelease, planToApply } from './stored-plan.ts';
 import { workloadsOfOtherStacks } from './workloads-of-other-stacks.ts';
 
 /**
@@ -88,7 +88,7 @@ async function sharedConfiguration(call: Call, first: string, others: readonly s
   return config;
 }
 
-/** Reads the playbook of a stored plan, with the options that it was planned with. `openStacks` reads one of several stacks. */
+/** Reads the files of a stored plan again, with the options of the plan. `openStacks` reads a plan of several stacks. */
 export async function openStoredPlan(
   call: Call,
   digest: string,
@@ -99,20 +99,31 @@ export async function openStoredPlan(
   const unselected = await readConfiguration(call);
   const stored = await planToApply(call, unselected, digest);
   const config = selectStack(unselected, stored.options.stack);
-  const { verb, source } = stored;
-  await warnOfUnusedConfigs(call, config, source.files);
+  const { verb } = stored;
   const typed = stored.options.stacks && { typedSource: NO_SOURCE };
-  const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config, ...typed } };
+  const planned = {
+    ...asPlanned(call, { options: stored.options, config }),
+    loaded: { source: stored.source, config, ...typed },
+  };
   const confirmation = `${applyCommandFor(verb, planned, false)} --confirm ${digest}`;
   if (verb === 'adopt' || verb === 'destroy') {
     const detail = `The digest ${digest} belongs to infra ${verb}, and only that command can confirm it. Nothing was sent.`;
     throw failure('DIGEST_STALE', detail, confirmation);
   }
-  if (!hasTexts(source)) {
-    const place = source.secretAt === undefined ? '' : ` at ${secretPlaceText(source.secretAt)}`;
-    const detail = `The playbook of this plan may hold a token or another secret${place}, so it is not kept: give the playbook again.`;
-    throw failure('CONFIRM_REQUIRED', detail, confirmation);
+  const remembered = (set: string) => call.plannedSets?.findLast((one) => setKey(one) === setKey(set)) ?? set;
+  const operands = {
+    ...stored.source,
+    sets: stored.source.sets.map((set) => (isHiddenSet(set) ? remembered(set) : set)),
+  };
+  const why = whyOperandsAreNeeded(operands, planFolders(call.host.cwd, config.file), call.playbookTexts);
+  if (why !== null) {
+    const hint = operands.files.some(({ path }) => isObjectPath(path))
+      ? 'give apply the options of the plan'
+      : confirmation;
+    throw failure('CONFIRM_REQUIRED', `${why} Give the playbook and its values again.`, hint);
   }
+  const source = await readAgain(call, operands).catch((error: unknown) => Promise.reject(asFileOfPlan(error, stored)));
+  await warnOfUnusedConfigs(call, config, source.files);
   const options = {
     ...stored.options,
     guard: mergeGuards(stored.options.guard, callerGuard(flags, config)),
@@ -127,18 +138,28 @@ export async function openStoredPlan(
   return { ...loaded, notices: [...loaded.notices, ...overruledByStoredPlan(flags, stored.options)] };
 }
 
+async function readAgain({ host, playbookTexts }: Call, { files, sets, workloads }: Operands): Promise<PlanSource> {
+  const read = async ({ path, stack }: Operands['files'][number]) => ({
+    path,
+    stack,
+    fullPath: resolve(host.cwd, path),
+    text: playbookTexts?.get(path) ?? (await readText(host, path)),
+  });
+  return { files: await Promise.all(files.map(read)), sets, workloads: await Promise.all(workloads.map(read)) };
+}
+
 export async function openSource(call: Call, inputs: PlaybookInputs, stored?: StoredPlan): Promise<LoadedPlaybook> {
   const { host, flags, command, catalogues } = call;
   const { config, options } = inputs;
   const mustWrite = command === 'apply' || (WRITES_WHEN_CONFIRMED.has(command) && flags.confirm !== null);
   const workspace = workspaceOf(host, { ...flags, emulator: options.emulator }, config, mustWrite);
   const tokenOf = await knownTokens(call, config.credentials);
-  const { playbook, diagnostics, scope, source } = await loadPlaybook(call, inputs, tokenOf).catch(
+  const { playbook, diagnostics, scope, workload, source } = await loadPlaybook(call, inputs, tokenOf).catch(
     async (error: unknown) => {
-      if (stored !== undefined) throw asStalePlan(error, stored);
       if (!(error instanceof DiagnosticError)) throw error;
       const found = await withMovedSteps(error.diagnostics, host.cwd, config, inputs.source.files);
-      throw found === error.diagnostics ? error : new DiagnosticError(found);
+      const explained = found === error.diagnostics ? error : new DiagnosticError(found);
+      throw stored === undefined ? explained : namingOtherRelease(explained, stored);
     },
   );
   const notices = [...config.notices, ...diagnostics];
@@ -154,7 +175,10 @@ export async function openSource(call: Call, inputs: PlaybookInputs, stored?: St
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));
   if (mayWrite) notices.push(...localLogWarning(host, workspace, options.emulator));
   const tokens = writtenTokens(playbook.steps, tokenOf);
-  const storable = storableSource(source, playbook, new Set([...tokens, ...passwordsBeside(config.env, playbook)]));
+  const sets =
+    source.sets.length === 0
+      ? []
+      : (await import('../../playbook/files/storable-sets.ts')).storableSets(source.sets, playbook, workload, tokens);
   const opensFiles = RUNS_STEPS.has(command) && command !== 'destroy' && !flags.untrusted;
   const allowedFolders = allowedFoldersOf(call, config);
   const access = { catalogues, files: source.files, allowedFolders, tokens };
@@ -166,7 +190,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, stored?: St
     scope,
     usedEnv: [...scope.variables.environment.used],
     payloadEnv: [...scope.variables.environment.payloads],
-    source: storable,
+    source: { ...mapPaths(source), sets },
     fullSource: source,
     options,
     mayWrite,

@@ -101,7 +101,7 @@ function includedBy(source: PlanSource | undefined): readonly string[] {
 async function mayInclude({ host, loaded }: Run, playbooks: readonly string[], editable: readonly string[]) {
   const files = (await unlessInvalid(readPlaybookFiles(host.cwd, playbooks))) ?? [];
   const modules = new Set(files.length === 0 ? [] : includedBy(loaded.fullSource));
-  return editable.filter((path) => modules.has(path) || files.some(({ text }) => text?.includes(basename(path))));
+  return editable.filter((path) => modules.has(path) || files.some(({ text }) => text.includes(basename(path))));
 }
 
 function unlessInvalid<T>(reading: Promise<T>): Promise<T | null> {

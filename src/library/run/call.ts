@@ -27,6 +27,8 @@ export interface Call extends Caller {
   readonly playbooks: readonly string[];
   /** The files of playbooks that were given as objects, by the paths that stand for them. */
   readonly playbookTexts?: ReadonlyMap<string, string> | undefined;
+  /** Each `--set` of the plan that is confirmed, if the same instance made it. A stored plan may lack their values. */
+  readonly plannedSets?: readonly string[] | undefined;
   readonly catalogues: LazyCatalogues;
   readonly parseCache: ParseCache;
   readonly earlyLogs: EarlyLogs;

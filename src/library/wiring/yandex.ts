@@ -133,13 +133,16 @@ async function findYc({ call, workspace, playbooks }: CloudContext): Promise<Res
   const { resolveExecutable } = await import('../../providers/yandex/yc/executable.ts');
   const { cwd, env } = call.host;
   // Anyone may have put a `yc` beside a playbook or its infra.yaml.
-  const files = playbooks.flatMap(({ source, config }) => [...source.files.map((file) => file.fullPath), config.file]);
+  const files = playbooks.flatMap(({ fullSource, config }) => [
+    ...fullSource.files.map((file) => file.fullPath),
+    config.file,
+  ]);
   const untrusted = [...new Set([...files, workspace.config.file].filter((file) => file !== null).map(dirname))];
   return resolveExecutable({ given: call.flags.yc ?? (env['INFRA_YC'] || null), path: env['PATH'], cwd, untrusted });
 }
 
 function copyPlace({ call: { host, flags, providersFiles }, workspace, playbooks }: CloudContext): CopyPlace {
-  const folders = () => playbooks[0]?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
+  const folders = () => playbooks[0]?.fullSource.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
   return {
     folder: folders()[0] ?? null,
     folderOf: (address) => {

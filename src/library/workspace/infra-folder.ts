@@ -1,16 +1,24 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { checkInfraFolder, prepareInfraFolder, refuseLink } from '../../eventlog/file/infra-folder.ts';
+import type { PlanFolders } from '../../playbook/files/operands.ts';
 
 export type InfraFolder = Readonly<ReturnType<typeof infraFolder>>;
 
-/** The paths inside `.infra`, which is beside infra.yaml, or else in the current folder. */
+/** The project's folder is that of infra.yaml, or else the current one. */
+export function planFolders(cwd: string, configFile: string | null): PlanFolders {
+  return { project: configFile === null ? cwd : dirname(configFile), cwd };
+}
+
+/** The paths inside the project's `.infra`. */
 export function infraFolder(cwd: string, configFile: string | null, emulator: boolean) {
-  const root = join(configFile === null ? cwd : dirname(configFile), '.infra');
+  const folders = planFolders(cwd, configFile);
+  const root = join(folders.project, '.infra');
   const path = emulator ? join(root, 'emulator') : root;
   const plans = join(path, 'plans');
   const parts = emulator ? [path, plans] : [plans];
   return {
+    folders,
     /** `.infra` itself. */
     root,
     /** `root`, or its `emulator` folder with `--emulator`. */

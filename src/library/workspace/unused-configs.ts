@@ -82,7 +82,7 @@ export function realPath(path: string): string {
   try {
     return realpathSync.native(path);
   } catch {
-    // A pipe, a broken link, or the playbook of a stored plan that is gone.
+    // A pipe, or a broken link.
     return path;
   }
 }

@@ -205,7 +205,7 @@ export function editableFiles({ files, workloads }: PlanSource, cwd: string): re
   const withFullPath = (file: PlanSource['workloads'][number]) => ({ ...file, fullPath: resolve(cwd, file.path) });
   const all = [...files, ...workloads.map(withFullPath), ...modules, ...data.map(withFullPath)];
   const onDisk = all.flatMap(({ path, fullPath, text }) =>
-    text === null || isObjectPath(path) || SHELL_PIPE.test(fullPath) ? [] : { path, fullPath, text },
+    isObjectPath(path) || SHELL_PIPE.test(fullPath) ? [] : { path, fullPath, text },
   );
   return [...new Map(onDisk.map((file) => [file.path, file])).values()];
 }

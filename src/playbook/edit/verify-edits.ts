@@ -215,7 +215,7 @@ function outputsOf({ outputs = [] }: Playbook): string {
 type TextOf = (path: string) => string | undefined;
 
 function withTexts(source: PlanSource, textOf: TextOf): PlanSource {
-  const current = <File extends { readonly text: string | null }>(file: File, path: string): File => ({
+  const current = <File extends { readonly text: string }>(file: File, path: string): File => ({
     ...file,
     text: textOf(path) ?? file.text,
   });

@@ -83,15 +83,15 @@ async function parseFiles(node: TreeNode, what: string, reading: DataReading): P
 
 type FileReader = (pattern: string, reading: DataReading) => Promise<readonly TextFile[]>;
 
-/** The files that a node names, from the stored plan if there is one. Empty: an error was reported. */
+/** The files that a node names, from memory if they were read before. Empty: an error was reported. */
 async function filesAt(node: TreeNode, what: string, read: FileReader, reading: DataReading) {
-  const { findings, data: stored } = reading.playbook;
+  const { findings, data: known } = reading.playbook;
   const pattern = literalText(node, what, findings);
   if (pattern === null) return [];
   try {
     if (isTemplate(pattern))
       throw unreadable("A path can't be a template.", 'read all the files, and choose one by its name');
-    const files = stored ? (new Map(Object.entries(stored)).get(pattern) ?? []) : await read(pattern, reading);
+    const files = known ? (new Map(Object.entries(known)).get(pattern) ?? []) : await read(pattern, reading);
     if (files.length === 0)
       throw unreadable(`No file matches ${pattern}.`, `paths start at the ${reading.owner}'s folder`);
     reading.files.set(pattern, files);
@@ -143,7 +143,7 @@ function countBytes({ length }: Buffer, reading: DataReading): void {
 }
 
 /** The paths that a pattern matches. Throws DiagnosticError before it looks into any folder that is not allowed. */
-export async function findFiles(
+async function findFiles(
   pattern: string,
   folder: string,
   { allowedFolders, owner }: Pick<DataReading, 'allowedFolders' | 'owner'>,

@@ -1,14 +1,12 @@
-// The files of a run: read from disk, parsed, and stored with a plan unless they hold a secret.
+// The files of a run: read from disk, and parsed.
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
-import type { Playbook } from '../../core/steps/step.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { readYaml } from '../yaml/read.ts';
 import { MAX_BYTES, readBytes, TOO_LARGE } from './read-bytes.ts';
-import { isPublicSet, type SecretPlace, spelledSecret } from './written-out-secrets.ts';
 
 /** Tells a playbook from other tools' YAML. It is tested on the text, so it also finds one with broken YAML. */
 export const PLAYBOOK_MARK = /^\ufeff?["']?apiVersion["']? *: +["']?(infra\/v1|noetl\.io\/v2)\b/m;
@@ -34,8 +32,7 @@ export interface PlaybookFile {
   /** As given on the command line. */
   readonly path: string;
   readonly fullPath: string;
-  /** Null if the source holds a secret. The playbook must then be given again. */
-  readonly text: string | null;
+  readonly text: string;
   /** In a plan of several stacks: the stack that the file was read for. */
   readonly stack?: string | undefined;
   /** Set once the data files have been read. They are never read from disk again. */
@@ -51,8 +48,6 @@ export interface PlanSource {
   readonly sets: readonly string[];
   /** The `--workload` files, in order. */
   readonly workloads: readonly Pick<PlaybookFile, 'path' | 'text' | 'stack'>[];
-  /** Why `storableSource` has dropped the file contents. */
-  readonly secretAt?: SecretPlace | undefined;
 }
 
 export const NO_SOURCE: PlanSource = { files: [], sets: [], workloads: [] };
@@ -99,10 +94,9 @@ export async function readTextFile(path: string, shownAs = path): Promise<{ byte
 /** A playbook as a YAML tree. If `tree` is null, the findings say why. */
 export type ParsedFile = ReturnType<typeof parseFile>;
 
-export function parseFile({ text: stored, ...file }: PlaybookFile, findings = new Findings()) {
-  const text = stored ?? '';
+export function parseFile({ text, ...file }: PlaybookFile, findings = new Findings()) {
   const own = new Findings();
-  // The text of a stored plan has not passed `readNonEmptyFile`.
+  // The text of a program's object has not passed `readNonEmptyFile`.
   if (Buffer.byteLength(text) > MAX_BYTES) own.add('FILE_UNREADABLE', `${file.path} ${TOO_LARGE}.`, null);
   else if (text.trim() === '') own.add('FILE_UNREADABLE', `${file.path} is empty.`, null);
   const tree = own.failed ? null : readYaml(text, file.path, own);
@@ -111,46 +105,7 @@ export function parseFile({ text: stored, ...file }: PlaybookFile, findings = ne
 }
 
 export function mentions({ files, sets, workloads }: PlanSource, word: string): boolean {
-  return [...[...files, ...workloads].map(({ text }) => text), ...sets].some((text) => text?.includes(word));
-}
-
-/** False if `storableSource` has dropped the file contents. */
-export function hasTexts({ files }: PlanSource): boolean {
-  return files[0]?.text !== null;
-}
-
-/** Drops all file contents from the source if any of them may contain a secret, even in a step that infra skips. */
-export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
-  const modules = source.files.flatMap((file) => Object.values(file.modules ?? {})).filter(({ home }) => home !== null);
-  const files = [...source.files, ...modules].flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
-  const texts = [...files, ...source.workloads].map(({ path, text }) => ({ path, text: text ?? '' }));
-  const secretAt = spelledSecret({ files: texts, sets: source.sets }, playbook, tokens);
-  return secretAt === null ? source : withoutTexts(source, secretAt, (set) => isPublicSet(set, playbook, tokens));
-}
-
-export function withoutTexts(
-  source: PlanSource,
-  secretAt: SecretPlace,
-  isPublic: (set: string) => boolean,
-): PlanSource {
-  const files = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
-  // Keys and paths stay, so that a hint can repeat the command.
-  const sets = source.sets.map((set) => (isPublic(set) ? set : hiddenSet(set)));
-  return { files, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })), secretAt };
-}
-
-/** The path of a `--set path=value`. */
-export function setKey(set: string): string {
-  return set.split('=', 1)[0] ?? set;
-}
-
-function hiddenSet(set: string): string {
-  return `${setKey(set)}=...`;
-}
-
-/** Whether a stored `--set` has lost its value. */
-export function isHiddenSet(set: string): boolean {
-  return set === hiddenSet(set);
+  return [...[...files, ...workloads].map(({ text }) => text), ...sets].some((text) => text.includes(word));
 }
 
 /** Null where `readNonEmptyFile` refuses the file. */

@@ -9,7 +9,7 @@ import { closePayload } from '../secrets/deferred-secrets.ts';
 import { TemplateError } from '../template/expression.ts';
 import { withoutDecimals } from '../template/known-values.ts';
 import { follow, Missing, type Path } from '../template/path-lookup.ts';
-import { holdsSecret, redacted } from '../template/secret-propagation.ts';
+import { holdsSecret, redacted, secretsIn } from '../template/secret-propagation.ts';
 import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
 import { Passing } from './lazy-values.ts';
 
@@ -36,7 +36,7 @@ export class Outputs {
       return {
         name,
         value,
-        ...(holdsSecret(closed) && { isSecret: true }),
+        ...(holdsSecret(closed) && { isSecret: true, secrets: secretsIn(closed) }),
         ...(passed?.needsSkipped && { needsSkipped: true }),
         ...(passed !== undefined && passed.after.length > 0 && { after: passed.after }),
         ...(sources !== NO_SOURCES && { sources }),

@@ -41,7 +41,7 @@ interface User {
   readonly findings: Findings;
 }
 
-/** The modules by the text of `use`, and their files for a stored plan. Null: an error was reported. */
+/** The modules by the text of `use`, and their files. Null: an error was reported. */
 export async function readModules(
   playbook: ParsedFile,
   written: WrittenPlaybook,
@@ -87,10 +87,9 @@ class ModuleReader {
   }
 
   async #read(use: string, place: TreeNode, { file: from, chain, findings }: User): Promise<Module | null> {
-    const { fullPath, modules: stored } = this.#playbook;
+    const { fullPath, modules: known } = this.#playbook;
     const key = `${from?.path ?? '.'} uses ${use}`;
-    const file = stored ? stored[key] : await readModuleFile(use, { ...this.#access, root: dirname(fullPath), from });
-    if (file === undefined) throw failure('FILE_UNREADABLE', `The stored plan lacks the module ${use}.`);
+    const file = known?.[key] ?? (await readModuleFile(use, { ...this.#access, root: dirname(fullPath), from }));
     const path = file.home === null ? file.path : join(dirname(this.#playbook.path), file.path);
     if (chain.includes(path)) {
       const circle = [...chain.slice(chain.indexOf(path)), path].join(' -> ');

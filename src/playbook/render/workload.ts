@@ -116,7 +116,7 @@ export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverri
   if (!isExec && !written.inputs?.has('action'))
     workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
   for (const { path, text } of workloads) {
-    const tree = text === null ? null : readYaml(text, path, findings);
+    const tree = readYaml(text, path, findings);
     const map = rootMap(tree, { what: 'A file of variables' }, findings);
     if (map !== null) workload = mergeMaps(workload, map);
   }

@@ -20,13 +20,17 @@ function certificate(cloud: Cloud, authorizations: string, more = ''): void {
   cloud.writeText('playbook.yaml', `${lines.join('\n')}\n${more}\n`);
 }
 
-/** Why `apply` refuses the digest alone. Null if the plan has kept its playbook. */
-async function refusal(authorizations: string, more = '', ...flags: readonly string[]): Promise<string | null> {
+/** The plan as it is printed, and as it is stored. */
+async function planned(authorizations: string, more = '', ...flags: readonly string[]) {
   const cloud = await openCloudInside();
   certificate(cloud, authorizations, more);
-  const { digest } = (await cloud.plan('--emulator', ...flags)).plan;
-  const { stdout } = await cloud.run(['apply', '--emulator', '--confirm', digest ?? '', '--format', 'json']);
-  return stdout.includes('CONFIRM_REQUIRED') ? JSON.parse(stdout).diagnostics[0].detail : null;
+  const { plan, stdout } = await cloud.plan('--emulator', ...flags);
+  return {
+    cloud,
+    digest: `${plan.digest}`,
+    stdout,
+    stored: cloud.readText(`.infra/emulator/plans/${plan.digest}.json`),
+  };
 }
 
 const NAME = `${PLACE}/dnsAuthorizations/site`;
@@ -44,26 +48,26 @@ it.concurrent.each([
     service(`env: [{ name: A, valueSource: { secretKeyRef: { secret: "db-{{ 'x' }}", version: latest } } }]`),
   ],
 ])('a harmless field is no secret in %s', async (_, authorizations, more) => {
-  expect(await refusal(authorizations, more)).toBeNull();
+  expect((await planned(authorizations, more)).stdout).not.toContain('redacted');
 });
 
 it.concurrent.each([
-  ['the workload', 'workload:\n  db_password: hunter2', 'playbook.yaml:11'],
-  ['a list in the workload', 'workload:\n  apiTokens: [hunter2]', 'playbook.yaml:11'],
-  ['a variable', service('env: [{ name: DB_PASSWORD, value: hunter2 }]'), 'playbook.yaml:10'],
-  [
-    'a disabled step',
-    service('password: hunter2').replace('step: web,', 'step: web, enabled: false,'),
-    'playbook.yaml:10',
-  ],
-])('the refusal names the line of a secret in %s', async (_, more, place) => {
-  const detail = await refusal(`[${NAME}]`, more);
-  expect(detail).toContain(`secret at ${place},`);
-  expect(detail).not.toContain('hunter2');
+  ['the workload', 'workload:\n  db_password: hunter2'],
+  ['a list in the workload', 'workload:\n  apiTokens: [hunter2]'],
+  ['a key that sounds like a harmless field', 'workload: { authorization: hunter2, proxyAuthorization: hunter2 }'],
+  ['a variable', service('env: [{ name: DB_PASSWORD, value: hunter2 }]')],
+  ['a disabled step', service('password: hunter2').replace('step: web,', 'step: web, enabled: false,')],
+])('a stored plan lacks a secret in %s, and its digest alone is taken', async (_, more) => {
+  const { cloud, digest, stored } = await planned(`[${NAME}]`, more);
+  expect(stored).not.toContain('hunter2');
+  const { stdout } = await cloud.run(['apply', '--emulator', '--confirm', digest, '--format', 'json']);
+  expect(JSON.parse(stdout).digest).toBe(digest);
 });
 
 it.concurrent('the refusal names the key of a secret in --set', async () => {
-  expect(await refusal(`[${NAME}]`, '', '--set', 'db.password=hunter2')).toContain('at --set db.password,');
+  const { cloud, digest } = await planned(`[${NAME}]`, '', '--set', 'db.password=hunter2');
+  const { failure } = await cloud.fail(['apply', '--emulator', '--confirm', digest]);
+  expect(failure.diagnostics[0]?.detail).toContain('--set db.password is not stored');
 });
 
 it.concurrent('a dry run of exec shows a harmless field', async () => {
@@ -74,19 +78,33 @@ it.concurrent('a dry run of exec shows a harmless field', async () => {
   expect(stdout).not.toContain('redacted');
 });
 
-/** What `adopt --write` prints after a bucket was changed by hand. The workload is on line 5. */
-async function editOf(workload: string, more = ''): Promise<string> {
-  const steps = bucket('assets', 'storageClass: STANDARD');
+/** What `adopt --write` prints after a bucket was changed by hand. */
+async function editOf(workload: string, more = '', storageClass = 'STANDARD'): Promise<string> {
+  const steps = bucket('assets', `storageClass: ${storageClass}`);
   const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps, workload) }));
   cloud.writeText('playbook.yaml', playbook(cloud, steps + more, workload));
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   return (await cloud.run(['adopt', 'playbook.yaml', '--write'], { COLUMNS: '300' })).stdout;
 }
 
-it.concurrent('adopt --write names the line of a secret in place of the edited lines', async () => {
-  const stdout = await editOf('{ db_password: hunter2 }');
-  expect(stdout).toContain('may hold a secret at playbook.yaml:5.');
+it.concurrent.each([
+  ['by its key', '{ class: STANDARD, db_password: hunter2 }', ''],
+  ['in a comment', '{ class: STANDARD } # DB_PASSWORD=hunter2', ''],
+  [
+    'that only its use marks',
+    '{ class: STANDARD, word: hunter2 }',
+    'outputs: { word: "{{ workload.word | secret }}" }',
+  ],
+])('adopt --write does not show an edited line with a secret %s', async (_, workload, more) => {
+  const stdout = await editOf(workload, more, '"{{ workload.class }}"');
+  expect(stdout).toContain('The edited lines of playbook.yaml are not shown');
   expect(stdout).not.toMatch(/hunter2|^\+ .*NEARLINE/m);
+});
+
+it.concurrent('adopt --write shows the edited lines despite a secret on another line', async () => {
+  const stdout = await editOf('{ db_password: hunter2 }');
+  expect(stdout).toMatch(/^\+ .*NEARLINE/m);
+  expect(stdout).not.toContain('hunter2');
 });
 
 it.concurrent('adopt --write shows the edited lines despite a harmless field', async () => {
@@ -96,20 +114,4 @@ it.concurrent('adopt --write shows the edited lines despite a harmless field', a
     input: { name: ${PLACE}/certificates/site, managed: { domains: [acme.example], dnsAuthorizations: [site] } }
 `;
   expect(await editOf('{}', held)).toMatch(/^\+ .*NEARLINE/m);
-});
-
-it.concurrent.each([
-  ['where a secret is', 'workload: { password_env: DB, token_file: a.txt, secret_name: db, credential: ci }'],
-  ["a resource's name", 'workload: { secret: projects/acme-shop/secrets/db }'],
-  ['an empty list or map', 'workload: { tokens: [], secrets: {} }'],
-  ['a template', `workload: { db_password: "{{ env.DB | default('') }}" }`],
-])('a key that sounds secret is harmless if its value is %s', async (_, more) => {
-  expect(await refusal(`[${NAME}]`, more)).toBeNull();
-});
-
-it.concurrent.each([
-  ['a harmless field of the input', 'workload: { authorization: hunter2 }'],
-  ['a key in camel case that no kind has', 'workload: { proxyAuthorization: hunter2 }'],
-])('a value is still guessed to be a secret beside %s', async (_, more) => {
-  expect(await refusal(`[${NAME}]`, more)).toContain('secret at playbook.yaml:10,');
 });

@@ -7,7 +7,7 @@ test.each([
   ['db', { user: 'app', password: 'hunter2' }, { user: 'app', password: REDACTED }],
   ['args', ['--port=80', '--db-password=hunter2'], ['--port=80', REDACTED]],
 ])('the output %s with the value %j is a secret', (name, value, shown) => {
-  expect(hideOutput({ name, value })).toEqual({ name, value: shown, isSecret: true });
+  expect(hideOutput({ name, value })).toMatchObject({ name, value: shown, isSecret: true });
 });
 
 test.each([

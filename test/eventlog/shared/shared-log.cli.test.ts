@@ -93,14 +93,15 @@ test.each<[Variables, number, string]>([
   expect(result.text).not.toContain('hunter2');
 });
 
-test('a shared plan names its modules by relative paths', async () => {
+test('a shared plan is applied with the modules of another checkout', async () => {
   const { fresh, created, object } = await team();
-  const planner = fresh({}, [{ step: 'topics', use: './topics.yaml' }]);
+  const steps = [{ step: 'topics', use: './topics.yaml' }];
+  const [planner, applier] = [fresh({}, steps), fresh({}, steps)];
   const topics = { apiVersion: 'infra/v1', metadata: { name: 'topics' }, workflow: STEPS };
-  writeFileSync(join(planner.cwd, 'topics.yaml'), JSON.stringify(topics));
+  for (const { cwd } of [planner, applier]) writeFileSync(join(cwd, 'topics.yaml'), JSON.stringify(topics));
   const { digest } = (await planner.run('plan', join(planner.cwd, 'p.yaml'), '--share')).json;
   expect(await (await object(created()[0])).text()).not.toContain(planner.cwd);
-  expect((await fresh().run('apply', '--confirm', digest)).code).toBe(0);
+  expect((await applier.run('apply', '--confirm', digest)).code).toBe(0);
 });
 
 test('a report does not blame the cloud for an outcome that the store refused', async () => {

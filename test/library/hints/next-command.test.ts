@@ -125,7 +125,7 @@ describe('the command that applies a plan', () => {
     expect(
       applyCommandFor(
         'apply',
-        context({ sets: ['a=...'], files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: null }] }),
+        context({ sets: ['a=...'], files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }] }),
         true,
       ),
     ).toContain('--set a=...');

@@ -108,7 +108,7 @@ test('nothing is guessed for another playbook under the old path, a link that le
   const [inside, outside] = [join(folder.cloud.folder, 'app.yaml'), join(temporaryFolder(), 'app.yaml')];
   renameSync(inside, outside);
   symlinkSync(outside, inside);
-  expect(await folder.runFlat('orphans')).toEqual(ending(3, 'no file below the current folder'));
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, 'no file of the project'));
   remove(folder, '.infra/plans');
   expect(await folder.runFlat('orphans')).toEqual(ending(3, 'repeat any --set and --workload'));
 });

@@ -1,5 +1,3 @@
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { sha256Hex } from '../../../src/core/values/value.ts';
@@ -64,10 +62,9 @@ it('the order of the arguments and a repeated file leave the digest alone', asyn
   expect(plan.digest).toBe((await cloud.planOf(...BOTH)).plan.digest);
 });
 
-it('a stored plan has all its playbooks, and is resumed after a partial apply', async () => {
+it('a stored plan names all its playbooks, and is resumed after a partial apply', async () => {
   const cloud = await twoPlaybooks();
   const { digest } = await jsonWithExit(cloud, 0, 'plan', ...BOTH);
-  rmSync(join(cloud.folder, 'org'), { recursive: true });
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
   cloud.emulator.addFault({ method: 'POST', path: '/v3/projects', action: { kind: 'respond', status: 400, body } });
   await jsonWithExit(cloud, 7, 'apply', '--confirm', digest);
@@ -128,13 +125,13 @@ it.each([
   expect(cloud.requests).toEqual([]);
 });
 
-it('a token in one playbook keeps every text out of the stored plan', async () => {
+it('a token in one playbook is not in the stored plan, and is read again', async () => {
   const cloud = await twoPlaybooks();
   const token = 'a-token-spelt-in-the-second-playbook';
   cloud.writeText(BOTH[1], cloud.readText(BOTH[1]).replace('token_env: INFRA_TEST_TOKEN', `token: ${token}`));
   const { digest } = await jsonWithExit(cloud, 0, 'plan', ...BOTH);
   expect(cloud.readText(`.infra/plans/${digest}.json`)).not.toContain(token);
-  expect((await jsonWithExit(cloud, 5, 'apply', '--confirm', digest)).diagnostics[0].hint).toContain(BOTH.join(' '));
+  await jsonWithExit(cloud, 0, 'apply', '--confirm', digest);
 });
 
 it('each playbook is pruned by its own defaults', async () => {
@@ -185,7 +182,7 @@ it('Yandex steps keep their URNs, their dependencies and their own folder of use
   expect((await cloud.confirm('destroy', 'lab.yaml', 'vm/gateway.yaml')).summary.deleted).toBe(7);
 });
 
-it("a stored plan keeps each playbook's own data files", async () => {
+it("a confirmation reads each playbook's own data files again", async () => {
   const cloud = await openCloudInside();
   for (const name of ['net', 'web']) {
     const steps = [folder('team', { parent: ORG, display_name: '{{ data.team.name }}' })];
@@ -197,6 +194,8 @@ it("a stored plan keeps each playbook's own data files", async () => {
   }
   const { digest } = await jsonWithExit(cloud, 0, 'plan', 'net/org.yaml', 'web/org.yaml');
   cloud.writeText('web/team.yaml', 'name: edited\n');
+  await jsonWithExit(cloud, 5, 'apply', '--confirm', digest);
+  cloud.writeText('web/team.yaml', 'name: web-team\n');
   await jsonWithExit(cloud, 0, 'apply', '--confirm', digest);
   expect(
     Object.values(cloud.state.folders)

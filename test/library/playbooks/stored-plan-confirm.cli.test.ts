@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { infraInside } from '../../support/program/cli-host.ts';
@@ -12,9 +12,8 @@ beforeEach(() => {
 });
 
 describe('apply --emulator', () => {
-  it('applies the stored playbook, even if the file has changed or is gone', async () => {
+  it("applies the plan's playbook with the stored --set", async () => {
     const digest = await planned(cwd, '--set', 'name=other');
-    rmSync(join(cwd, 'p.yaml'));
     const { code, stdout } = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     expect(code).toBe(0);
     expect(stdout).toContain('other');
@@ -56,7 +55,7 @@ describe('apply --emulator', () => {
     expect(stderr).not.toContain('    at ');
   });
 
-  it('keeps a playbook with a token out of the plan store', async () => {
+  it("keeps a playbook's token out of the plan store", async () => {
     writeFileSync(
       join(cwd, 'p.yaml'),
       FOLDER_PLAYBOOK.replace('type: gcp_adc', 'type: bearer, token: s3cret-token-s3cret'),
@@ -66,11 +65,8 @@ describe('apply --emulator', () => {
     const [name = ''] = readdirSync(join(cwd, '.infra/emulator/plans'));
     expect(readFileSync(join(cwd, '.infra/emulator/plans', name), 'utf8')).not.toContain('s3cret');
     expect(stdout + stderr).not.toContain('s3cret');
-    expect(stdout).toContain('infra apply p.yaml --emulator --confirm');
+    expect(stdout).toContain('infra apply --emulator --confirm');
     const digest = name.replace('.json', '');
-    expect(await infraInside(['apply', '--emulator', '--confirm', digest], { cwd })).toMatchObject({ code: 5 });
-    expect(await infraInside(['apply', 'p.yaml', '--emulator', '--confirm', digest], { cwd })).toMatchObject({
-      code: 0,
-    });
+    expect(await infraInside(['apply', '--emulator', '--confirm', digest], { cwd })).toMatchObject({ code: 0 });
   });
 });

@@ -18,8 +18,8 @@ const stored = () => join(cwd, '.infra/emulator/plans', `${digest}.json`);
 describe.each([
   ['garbage', () => 'no JSON at all'],
   ['an empty file', () => ''],
-  ['another playbook', (text: string) => text.replace('00-shared', 'shared').replace('name: shared', 'name: other')],
-  ['a broken playbook', (text: string) => text.replace('apiVersion: infra/v1', 'apiVersion: [')],
+  ['another value', (text: string) => text.replace('"sets":[]', '"sets":["name=other"]')],
+  ['another step', (text: string) => text.replaceAll('"change":"create"', '"change":"delete"')],
 ])('a plan file that holds %s', (_, tamper) => {
   beforeEach(() => writeFileSync(stored(), tamper(readFileSync(stored(), 'utf8'))));
 

@@ -212,13 +212,13 @@ test.each([
   expect(existsSync(mark)).toBe(false);
 });
 
-test.each([true, false])('a stored plan whose files are unchanged (%s) has a commit only then', async (isUnchanged) => {
+test('a stored plan has the commit of the files that its apply reads', async () => {
   const repository = openRepository();
   const { digest } = await repository.json('plan --stack shop');
-  if (!isUnchanged) repository.edit('modules/queue.yaml');
+  repository.edit('modules/queue.yaml');
   const commit = repository.commit();
   expect(await repository.infra(`apply --confirm ${digest}`)).toMatchObject({ code: 0 });
-  expect((await repository.lastRun()).commit).toBe(isUnchanged ? commit : undefined);
+  expect((await repository.lastRun()).commit).toBe(commit);
 });
 
 test('a commit changes no digest, and a repository without one records nothing', async () => {

@@ -122,11 +122,14 @@ test("a fault in a file's name is reported at that file", async () => {
   expect(await errorsOf(withFile(PARENT, 'Bad_Id'))).toContain('d/Bad_Id.yaml:1:1 INVALID_VALUE');
 });
 
-test('a stored plan keeps the files as they were', async () => {
+test('a confirmation reads the files again', async () => {
   const cloud = await openPlaybook(withFile(PARENT));
   const { plan } = await cloud.plan();
+  const text = cloud.readText('d/acme-web.yaml');
   rmSync(join(cloud.folder, 'd/acme-web.yaml'));
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
+  expectExit(await cloud.run(['apply', '--confirm', plan.digest ?? '']), 5);
+  cloud.writeText('d/acme-web.yaml', text);
   expectExit(await cloud.run(['apply', '--confirm', plan.digest ?? '']), 0);
   expect(JSON.stringify(cloud.state.projects)).toContain('acme-web');
 });

@@ -1,4 +1,4 @@
-import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
@@ -59,12 +59,13 @@ it.each(['.env', 'link'])('keeps %s from an untrusted playbook', async (path) =>
   expect(failure.diagnostics[0]?.detail).toContain('hidden');
 });
 
-it('applies the text that the stored plan kept', async () => {
+it('applies only the text that was planned', async () => {
   const cloud = await openWith(SCRIPT);
   const { plan } = await cloud.plan();
+  const planned = readFileSync(join(cloud.folder, 'start.sh'));
   cloud.writeText('start.sh', 'other');
-  expect((await cloud.plan()).plan.digest).not.toBe(plan.digest);
-  rmSync(join(cloud.folder, 'start.sh'));
+  expectExit(await cloud.run(['apply', '--confirm', plan.digest ?? '']), 5);
+  writeFileSync(join(cloud.folder, 'start.sh'), planned);
   expectExit(await cloud.run(['apply', '--confirm', plan.digest ?? '']), 0);
   expect(cloud.emulator.requests.find(({ method }) => method === 'POST')?.body).toMatchObject({
     description: '# café\nserve 80\n',

@@ -1,5 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { expectExit, ORG, stepAt } from '../../support/cloud/google.ts';
 import { google, grant, project } from '../../support/cloud/playbooks.ts';
@@ -84,7 +83,7 @@ it('orders only the readers of a result that is known beforehand', async () => {
   expect(await planned(cloud, 'depends_on')).toEqual({ web: [], 'one/topic': [], 'one/dead': ['web'] });
 });
 
-it('applies a stored plan with the modules and their files as they were', async () => {
+it('applies a stored plan only while the modules and their files give the same digest', async () => {
   const cloud = await openCaller(
     [use('one')],
     {},
@@ -97,7 +96,9 @@ it('applies a stored plan with the modules and their files as they were', async 
   );
   cloud.writeText('parts/own.yaml', 'id: deep');
   const { plan } = await cloud.plan();
-  rmSync(join(cloud.folder, 'parts'), { recursive: true });
+  cloud.writeText('parts/own.yaml', 'id: other');
+  expectExit(await cloud.run(['apply', '--confirm', String(plan.digest)]), 5);
+  cloud.writeText('parts/own.yaml', 'id: deep');
   expectExit(await cloud.run(['apply', '--confirm', String(plan.digest)]), 0);
   expect(cloud.writes).toEqual([`PUT /v1/${PROJECT}/topics/deep`]);
 });

@@ -12,6 +12,9 @@ import { lostKeys } from './lost-keys.ts';
 /** By schema, the paths that today's lacks on purpose. */
 const WITHDRAWN: Readonly<Record<string, readonly string[]>> = {};
 
+/** No run can give these any longer. */
+const WITHDRAWN_CODES: readonly string[] = ['PLAYBOOK_CHANGED'];
+
 const rowsOf = (file: string) => linesOf(readFileSync(join(CONTRACT, file), 'utf8')).map((line) => line.split(' '));
 const schemaText = (name: string) => String(gunzipSync(readFileSync(join(CONTRACT, `${name}.schema.json.gz`))));
 
@@ -21,7 +24,7 @@ test.each(rowsOf('flags.txt'))('%s has its flags', async (command, ...flags) => 
 });
 
 test('each error code has its exit code', async () => {
-  const codes = rowsOf('codes.txt');
+  const codes = rowsOf('codes.txt').filter(([code = '']) => !WITHDRAWN_CODES.includes(code));
   const now = [];
   for (const [code = ''] of codes) {
     const explained = JSON.parse((await runInfra(['explain', code, '--format', 'json'])).stdout);

@@ -80,7 +80,8 @@ test.each(inState('killed'))(
 );
 
 test.each(PLANS)('$fixture: the stored `$line` opens with its values', ({ fixture, digest, line }) => {
-  const { source } = parseStoredPlan(storedPlanText(fixture, digest), digest) ?? expect.unreachable();
+  const { source } =
+    parseStoredPlan(storedPlanText(fixture, digest), digest, { project: '/x', cwd: '/x' }) ?? expect.unreachable();
   expect(source.sets).toEqual(line.match(/(?<=--set )\S+/g) ?? []);
   if (line.includes('--workload')) expect(source.workloads).toHaveLength(1);
 });

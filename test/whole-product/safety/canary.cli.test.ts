@@ -123,8 +123,7 @@ describe.each(FORMATS.map((flags) => [flags.slice(0, 2).join(' '), flags] as con
       {},
       ['foundation.yaml'],
     );
-    // The stored plan has no playbook, because that holds a token: it must be given again.
-    expect(ends.map(({ code }) => code)).toEqual([0, 0, 5, 0]);
+    expect(ends.map(({ code }) => code)).toEqual([0, 0, 0, 0]);
     expect(leaks).toEqual([]);
   });
 

@@ -7,6 +7,7 @@ import { DiagnosticError, failure, isError, messageOf } from '../../../core/diag
 import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { EditedValue, PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
+import { hasSecretForm } from '../../../core/secrets/secret-forms.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { isRelated, withoutPositions } from '../../../core/value-paths.ts';
@@ -16,9 +17,9 @@ import { acceptLiveValues } from '../../../playbook/edit/accept-live-values.ts';
 import { isSameValue, placeOfField, valueAtPath, withWholeBlocks } from '../../../playbook/edit/input-edits.ts';
 import { editedPassages, splicedBytes } from '../../../playbook/edit/splice-yaml.ts';
 import type { EditedFile } from '../../../playbook/edit/verify-edits.ts';
-import { hasTexts, type PlanSource } from '../../../playbook/files/playbook-files.ts';
-import { secretPlaceText } from '../../../playbook/files/written-out-secrets.ts';
-import type { TokenOf } from '../../../playbook/secrets/tokens.ts';
+import type { PlanSource } from '../../../playbook/files/playbook-files.ts';
+import { hasHiddenWord, planTexts } from '../../../playbook/files/storable-sets.ts';
+import { type TokenOf, writtenTokens } from '../../../playbook/secrets/tokens.ts';
 import { knownTokens } from '../../playbooks/credential-names.ts';
 import { loadPlaybook } from '../../playbooks/load-playbook.ts';
 import { stackWorkloads } from '../../playbooks/resolve-stack-flag.ts';
@@ -113,7 +114,7 @@ async function appliedValues({ ports }: PlaybookRun, shown: Plan | ApplyReport, 
 
 /** Works out the edit for the steps that are adopted, and makes it if the adoption is confirmed. */
 export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promise<PlaybookEdit> {
-  const { loaded, flags } = run;
+  const { flags } = run;
   const { values, files } = await workOutEdit(run, shown);
   const isConfirmed = flags.confirm !== null;
   if (isConfirmed) await writeFiles(files);
@@ -143,13 +144,20 @@ export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport):
       ...ofSteps,
       ...undeclaredValues(run, shown).filter(({ address, path }) => !listed.has(`${address} ${path}`)),
     ],
-    files: files.map(({ path, text, splices }) => ({
-      path,
-      passages: hasTexts(loaded.source) ? editedPassages(text, splices) : null,
-    })),
-    secretAt: loaded.source.secretAt && secretPlaceText(loaded.source.secretAt),
+    files: await shownFiles(run, files),
     isWritten: isConfirmed,
   };
+}
+
+/** An edited line may also have a secret, in another member of a flow map or in a comment. */
+async function shownFiles(run: PlaybookRun, files: readonly EditedFile[]): Promise<PlaybookEdit['files']> {
+  const { playbook, config } = run.loaded;
+  const texts = planTexts(playbook, writtenTokens(playbook.steps, await knownTokens(run, config.credentials)));
+  const isRisky = (line: string) => hasSecretForm(line, false) || hasHiddenWord(line, texts);
+  return files.map(({ path, text, splices }) => {
+    const passages = editedPassages(text, splices);
+    return { path, passages: passages.some(({ before }) => before.some(isRisky)) ? null : passages };
+  });
 }
 
 /**

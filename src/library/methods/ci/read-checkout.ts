@@ -292,7 +292,7 @@ function mayReadMore({ playbook, fullSource }: LoadedPlaybook): boolean {
   if (uncheckedIn(playbook) === 0) return false;
   const owners = fullSource.files.flatMap((file) => [file, ...Object.values(file.modules ?? {})]);
   const data = owners.flatMap((owner) => Object.values(owner.data ?? {}).flat());
-  return [...owners, ...data, ...fullSource.workloads].some(({ text }) => FILE_INPUT.test(text ?? ''));
+  return [...owners, ...data, ...fullSource.workloads].some(({ text }) => FILE_INPUT.test(text));
 }
 
 export class Recording implements ReadRecorder {

@@ -127,13 +127,12 @@ function dangerLines({ address, source, dangers }: EditedValue): View['dangers']
   return dangers.map(({ kind, text }) => ({ kind, name, text: `accepts: ${escapeText(text)}`, parts: [name], source }));
 }
 
-function closingLines({ files, isWritten, secretAt }: PlaybookEdit, leftAlone: number): readonly Line[] {
+function closingLines({ files, isWritten }: PlaybookEdit, leftAlone: number): readonly Line[] {
   const paths = files.map(({ path }) => escapeText(path)).join(', ');
-  const place = secretAt === undefined ? '' : ` at ${escapeText(secretAt)}`;
-  const hidesLines = files.some(({ passages }) => passages === null);
+  const hidden = files.flatMap(({ path, passages }) => (passages === null ? escapeText(path) : [])).join(', ');
   return [
     ...(files.length === 0 ? [] : [isWritten ? `Edited ${paths}.` : `The confirmation edits ${paths}.`]),
-    ...(hidesLines ? [`The edited lines are not shown, because the playbook may hold a secret${place}.`] : []),
+    ...(hidden === '' ? [] : [`The edited lines of ${hidden} are not shown, because they may hold a secret.`]),
     ...(leftAlone === 0
       ? []
       : [

@@ -47,9 +47,9 @@ test('an edit that adopts nothing closes with a command of its own', () => {
 
 test('neither a secret nor the lines that may hold one are shown', () => {
   expect(shownValue({ leftAlone: 'secret' }).sections).toMatchObject([{ entries: [{ text: 'disk: size differs' }] }]);
-  const { sections, closing } = shown(editOf(null, { secretAt: 'a.yaml:9' }));
+  const { sections, closing } = shown(editOf(null));
   expect(sections.map(({ title }) => title)).toEqual(['To edit']);
-  expect(closing).toContainEqual(expect.stringContaining('may hold a secret at a.yaml:9'));
+  expect(closing).toContainEqual(expect.stringMatching(/lines of \S+ are not shown, because they may hold a secret/));
 });
 
 test.each<[Partial<EditedValue>, string, boolean]>([
