@@ -182,8 +182,10 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   if (!isLosslessObject(value) || invalidField(value) !== null) return null;
   const { urn, provider, service, resource_type, verb, stack, outcome, execution_id: id, desired: raw = null } = value;
   // A stored row may have secrets in clear, whoever wrote it. A generic kind has public fields such as `secretKeyRef`.
-  const isGeneric = provider === 'google' && String(resource_type).includes('.');
-  const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : hideSecretArguments(toJson(withoutRowSecrets(raw)));
+  const isGoogle = provider === 'google';
+  const isGeneric = isGoogle && String(resource_type).includes('.');
+  const byKeys = isGeneric ? hideSecretPlaces(toJson(raw)) : toJson(withoutRowSecrets(raw));
+  const desired = isGoogle ? byKeys : hideSecretArguments(byKeys);
   const execution_id = typeof id === 'bigint' ? String(id) : id;
   const fact = { urn, provider, service, resource_type, verb, stack, desired, execution_id, outcome };
   const fields: Record<string | symbol, unknown> = fact;
@@ -202,7 +204,7 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
 }
 
 /** The inputs with free text that becomes arguments of `yc`. No step can have a secret there. */
-const YC_ARGUMENTS = ['environment', 'command', 'args', 'payload'];
+const YC_ARGUMENTS = ['environment', 'command', 'args', 'payload', 'description', 'snapshot_description', 'variables'];
 
 function hideSecretArguments(desired: Json): Json {
   if (!YC_ARGUMENTS.some((key) => key in objectOf(desired))) return desired;

@@ -1,4 +1,5 @@
 import { isIPv4 } from 'node:net';
+import { hasSecretForm } from '../../../core/secrets/secret-forms.ts';
 import { refusedCharacter } from '../../../core/text/characters.ts';
 import { type Cidr, contains, formatAddress, parseCidr } from '../../../core/values/cidr.ts';
 import type { Rule } from '../../kit/inputs.ts';
@@ -46,7 +47,12 @@ export function lineRule(subject: string, most: number): Rule {
 }
 
 export function descriptionRule(most = 256): Rule {
-  return lineRule('A description', most);
+  return withoutSecrets('The description', 'Write it without the secret.', lineRule('A description', most));
+}
+
+export function withoutSecrets(subject: string, remedy: string, rule: Rule): Rule {
+  const refusal = `${subject} looks like a secret, and would become an argument of yc. ${remedy}`;
+  return (text) => (hasSecretForm(text, false) ? refusal : rule(text));
 }
 
 export const digestRule = matches(/^[0-9a-f]{64}$/, 'A SHA-256 has 64 lower-case hexadecimal digits.', /[0-9a-f]/);

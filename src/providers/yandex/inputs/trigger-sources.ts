@@ -1,7 +1,6 @@
 // The inputs that say when a trigger fires, and the rule that `yc` shows for each type.
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, type InputField, numberField, problem, textField } from '../../kit/inputs.ts';
@@ -10,7 +9,7 @@ import type { Field, LinkedStep } from '../kind-types.ts';
 import { int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { cronRule } from './cron.ts';
 import { setField, sorted } from './fields.ts';
-import { domainRule, matches } from './formats.ts';
+import { domainRule, matches, withoutSecrets } from './formats.ts';
 import { levelField } from './log-options.ts';
 import { longName } from './names.ts';
 
@@ -45,13 +44,11 @@ function setting(input: InputField, flag = input.key.replaceAll('_', '-'), spell
 
 /** An empty string removes it. */
 function optionalText(key: string, maxLength: number): InputField {
-  const rule = (text: string) => {
-    if (isSecretLeaf(text, { [key]: text }, [key]))
-      return `"${key}" looks like a secret, and would become an argument of yc.`;
-    return text.length <= maxLength && !text.includes('\0')
+  const rule = withoutSecrets(`"${key}"`, READ_IT, (text) =>
+    text.length <= maxLength && !text.includes('\0')
       ? null
-      : `"${key}" has at most ${maxLength} characters, and no NUL.`;
-  };
+      : `"${key}" has at most ${maxLength} characters, and no NUL.`,
+  );
   return { ...textField(key, { rule }), mayBeEmpty: true };
 }
 

@@ -93,6 +93,23 @@ test('an unmarked value under a key that is named like a secret is not written',
   expect(leftOut[WHY.sensitive]).toEqual([expect.stringContaining('google_pubsub_topic.b: labels.db_password')]);
 });
 
+test.each([
+  ['startup-script', '#!/bin/sh\nexport DB_PASSWORD=canary\nstart\n'],
+  ['startup-script', '#!/bin/sh\ncurl -H "Authorization: Bearer canary" https://shop.example\n'],
+  ['ACCESS_TOKEN_SECRET', 'canary'],
+])('the secret in %s = %j is not written, and its resource is named', async (key, value) => {
+  const item = resource('compute_project_metadata_item.boot', { project, key, value });
+  const { playbook, leftOut } = await translate(state(item));
+  expect(JSON.stringify([playbook, leftOut])).not.toContain('canary');
+  expect(leftOut[WHY.sensitive]).toEqual([expect.stringContaining('google_compute_project_metadata_item.boot')]);
+});
+
+test('a script that only reads its secret is written', async () => {
+  const value = '#!/bin/sh\nexport DB_PASSWORD="$(gcloud secrets versions access 1 --secret db)"\n';
+  const item = resource('compute_project_metadata_item.boot', { project, key: 'startup-script', value });
+  expect((await translate(state(item))).inputs['boot']).toMatchObject({ value });
+});
+
 test('steps that a plan would refuse are listed, and ids replace references to them', async () => {
   const { inputs, leftOut } = await translate(
     state(
