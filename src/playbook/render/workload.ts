@@ -1,4 +1,5 @@
 import { hintText } from '../../core/command-hints.ts';
+import { hasSecretForm } from '../../core/secrets/secret-forms.ts';
 import { isNamedLikeSecret } from '../../core/secrets/secret-words.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { onceWeakly } from '../../core/values/value.ts';
@@ -141,7 +142,7 @@ function applySet(workload: TreeNode, set: string, shown: string, findings: Find
 function shownSet(set: string, { inputs }: WrittenPlaybook): string {
   const [key = ''] = set.split('=', 1);
   const isSecretInput = [...(inputs ?? [])].some(([name, { spec }]) => hasSecret(spec) && key.includes(name));
-  return key !== set && (isSecretInput || isNamedLikeSecret(key)) ? `${key}=...` : set;
+  return key !== set && (isSecretInput || isNamedLikeSecret(key) || hasSecretForm(set, false)) ? `${key}=...` : set;
 }
 
 function parseSetValue(text: string, shown: string, findings: Findings): TreeNode | null {

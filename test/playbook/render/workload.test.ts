@@ -66,6 +66,14 @@ describe('the workload', () => {
     expect(found).toContain(expected);
   });
 
+  it.each(['https://hooks.slack.example/services/T0/B0/canary', 'app:canary@tcp(db)/shop'])(
+    'a refused --set does not quote %s',
+    async (value) => {
+      const found = await error(playbook(projectStep('{}'), WORKLOAD), { sets: [`list.a=${value}`] });
+      expect(found).toContain('--set list.a=... leads through');
+    },
+  );
+
   it('file that is no mapping, or no YAML, is refused with its own name', async () => {
     const text = playbook(projectStep('{}'));
     const { diagnostics } = await load(text, { workloadFile: { path: 'w.yaml', text: 'a: 1\na: 2\n' } });
