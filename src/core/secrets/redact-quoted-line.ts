@@ -4,7 +4,7 @@
 
 import { type Hint, hintText } from '../command-hints.ts';
 import type { Diagnostic } from '../diagnostics.ts';
-import { isHarmlessMember, mayHoldSecret, outerIndexes } from './line-may-hold-secret.ts';
+import { isHarmlessMember, mayHoldSecret, surroundings } from './line-may-hold-secret.ts';
 import { mayBeCredential } from './secret-forms.ts';
 import { isNamedLikeSecret } from './secret-words.ts';
 
@@ -90,7 +90,7 @@ function meansSecret(hint: Hint): boolean {
 }
 
 function outerLines(lines: readonly string[]): readonly string[] {
-  return outerIndexes(lines, lines.length - 1).map((index) => lines[index] ?? '');
+  return surroundings(lines, lines.length).own.slice(0, -1);
 }
 
 /**

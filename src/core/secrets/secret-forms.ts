@@ -18,12 +18,12 @@ const PLACEHOLDER = /\{\{[\w.[\]| -]{1,200}\}\}/g;
 const ISSUED_TOKENS = [
   /(r?t|c)1\.[\w-]+={0,2}\.[\w-]{86}|y[0-6]_[\w-]{50}|AQVN[\w-]{35}|YC(?=[\w-]*[a-z])[\w-]{38}(?![\w+/-])/, // Yandex
   /ya29\.[\w.-]{30,}|GOCSPX-[\w-]{20}|eyJ[\w-]+\.eyJ[\w-]+\.[\w-]{20}/, // Google, and a signed JWT
-  /(gh[opsur]|github_pat|npm)_\w{36}|gl(pat|rt|dt)-[\w-]{20,}(\.\w+)*/, // GitHub, npm, GitLab
+  /(gh[opsur]|github_pat|npm)_\w{36}|gl(pat|rt|dt)-[\w-]{20,}(\.\w+){0,2}/, // GitHub, npm, GitLab
   /(xox[abp]|xapp|sk-ant|sk-proj)-[\w-]{20}|([rs]k_live|sk_test|whsec)_\w{20}/, // Slack, Anthropic, OpenAI, Stripe
 ].map(({ source }) => source);
 /** `--db-password=SECRET` or `X-Api-Key: SECRET`. After `NAME=SECRET` and a space, a command may follow. */
 const ARGUMENT =
-  /^(?=.*$)-{0,2}(?!secret[=:])(?<name>\w[\w.-]*)(=|: ?)(?![$\s])(?<secret>((?<=^\w[\w.-]*=)|(?=¤))\S((?!;[\w ]{1,40}=)\S)*|((?! -).)+)/dg;
+  /^(?=.*$)-{0,2}(?!secret[=:])(?<name>\w[\w.-]*)(=|: ?)(?![$\s])(?<secret>((?<=^\w[\w.-]*=)|(?=¤))\S((?!;[\w ]{1,40}=)\S){0,99999}|((?! -).){1,99999})/dg;
 
 // biome-ignore format: a table
 const FORMS: readonly Form[] = [
@@ -32,14 +32,14 @@ const FORMS: readonly Form[] = [
   { form: /(?<!\d)(?<secret>\d{5,}:AA[\w-]{30,})/dg },
   { form: /-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(?<secret>.*?)(?=-----END |$)/dgs },
   // postgres://app:SECRET@db. The user may be an email address, and the password may have `@`, or be base64.
-  { form: /:\/\/+[^\s:/]*:(?<secret>[^\s/@]+(@[^\s/@"',]+)*|(?!\d+\/)[\w+][\w+/=]{1,100})@/dg },
+  { form: /:\/\/+[^\s:/]*:(?<secret>[^\s/@]+(@[^\s/@"',]+){0,9}|(?!\d+\/)[\w+][\w+/=]{1,100})@/dg },
   // https://SECRET@git.example, and Sentry's DSN
   { form: /https?:\/\/+(?<secret>[\w-]+)(:[\w-]*)?@/dg, if: isRandom },
   { form: /:\/\/+(?<secret>\w+)@[\w.-]{0,60}sentry/dg },
   // https://hooks.slack.com/services/SECRET, also at another host. Zapier's hook, and an Apps Script.
   { form: /\/(hooks\.(slack|zapier)\.\w+\/+\w+|services(?=\/+T[A-Z\d]+\/+B)|macros\/+s)\/+(?<secret>[^\s"'?#]+)/dg },
   // https://chat.example/hooks/SECRET, https://hooks.example/SECRET
-  { form: /(?<=(:\/|¤)[^\s"']{0,99})[/.-]((incoming|web)*hooks?|hc-ping)[\w.:-]{0,99}\/+(?<secret>[^\s"'?#]+)/dgi,
+  { form: /(?<=(:\/|¤)[^\s"']{0,99})[/.-]((incoming|web){0,2}hooks?|hc-ping)[\w.:-]{0,99}\/+(?<secret>[^\s"'?#]+)/dgi,
     if: (path) => isRandom(path) && !/\.\w/.test(path) },
   // ?token=SECRET, and ?key=SECRET, which is often a plain word
   { form: /[?&](sig|(x-\w+-)?signature|(access_)?token|secret|pwd|api_?key)=(?<secret>[^\s&"'#]+)/dgi },
@@ -49,15 +49,15 @@ const FORMS: readonly Form[] = [
   { form: /(?<![^\s="'])(?!jdbc:)[\w.¤-]+:(?<secret>[^\s/@]{1,200})@(?!sha\d+:)[\w.¤-]+:\d/dg },
   { form: /(^|jdbc:oracle:\w+:)[\w¤]+\/(?<secret>[^\s@/]{1,200})@(?!sha\d+:)(\/\/)?[\w.¤-]+:\d/dg },
   // ODBC's and Azure's Server=db;Pwd=SECRET, where the secret may have spaces, and in braces a `;`
-  { form: /(^|;)\s{0,9}(password|pwd)=\{(?!\{)(?<secret>([^{}\n]|\}\})+)\}/dgi },
-  { form: /(^|;)\s{0,9}(password|pwd)=(?<secret>(?<=;.{4,10})[^\s;"']((?! -)[^\n;"'])*|[^\s;"']+)/dgi },
+  { form: /(^|;)\s{0,9}(password|pwd)=\{(?!\{)(?<secret>([^{}\n]|\}\}){1,999})\}/dgi },
+  { form: /(^|;)\s{0,9}(password|pwd)=(?<secret>(?<=;.{4,10})[^\s;"']((?! -)[^\n;"']){0,999}|[^\s;"']+)/dgi },
   { form: /(^|;)\s{0,9}((account|sharedaccess|instrumentation)key|sharedaccesssignature)=(?<secret>[^\s;"']+)/dgi },
   // libpq's host=db password=SECRET. In a string of several lines, these words may be code.
-  { form: /[\s;&?]password=(?<secret>[^\s'";&{]([^\s;&"']|["'](?=\w))*)/dgi, only: 'one line' },
+  { form: /[\s;&?]password=(?<secret>[^\s'";&{]([^\s;&"']|["'](?=\w)){0,9999})/dgi, only: 'one line' },
   // export DB_PASSWORD=SECRET, password = SECRET, "apiKey":"SECRET", ${TOKEN:-SECRET}
   { form: /(?<![\w.-])(?<name>[\w.-]{1,80})(\\?["'])?(=(?![=~>])((?<=[a-z]=) )?| +(=>|:?=) *(?![=~>])|:-|(?<=["']):(?! ))/dg, if: isLiteralFor },
   // password: SECRET and X-Api-Key: SECRET, unless a sentence follows
-  { form: /(?<![\w.-])(?<name>[\w.-]{1,80})(\\?["'])?: +(?![A-Za-z][a-z-]*,? [a-z]+(?![\w:=]))/dg, if: isLiteralFor },
+  { form: /(?<![\w.-])(?<name>[\w.-]{1,80})(\\?["'])?: +(?!\p{L}[\p{Ll}-]*,? \p{L}+(?![\w:=]))/dgu, if: isLiteralFor },
   // --token SECRET
   { form: /(?<![\w-])--?(?<name>[a-z][\w.-]{0,80})( {1,20}|["'], ?(?=["']))(?!["']?-)/dgi, if: isLiteralFor },
   // Bearer SECRET, a line of .netrc, SQL's PASSWORD 'SECRET', curl -u app:SECRET, mysql -pSECRET, and chpasswd
@@ -77,7 +77,7 @@ const MAY_HAVE_FORM = /[@=\s"'|{]|[\w-]{22}|hook|hc-ping|services\\?\/T|macros/i
 /** A quoted text, or a word of a shell or a query. A scheme such as `Bearer` may come first. */
 const NEXT_VALUE = new RegExp(
   String.raw`(?!\\?["']?\$[({])(?<quote>\\?["'](?![),;]*\s))?((Bearer|Basic|Token|OAuth|Api-Key) )?(?<secret>` +
-    String.raw`((?!\k<quote>)\\?.){1,9999}|([^\s"',;&\\]|,(?!["'])|(?<!\s)["'](?=\w)|[;&](?![\s&"']|$|[\w .-]{1,40}=)|\\(?![n"'\s])){1,9999})`,
+    String.raw`((?!\k<quote>)\\?.){1,99999}|([^\s"',;&\\]|,(?!["'])|(?<!\s)["'](?=\w)|[;&](?![\s&"']|$|[\w .-]{1,40}=)|\\(?![n"'\s])){1,99999})`,
   'dy',
 );
 /** `$NAME`, `$name` or `$dbPassword`, but not `$ecr3t`. */
@@ -87,9 +87,11 @@ const VARIABLE =
 const SUBSTITUTION =
   /^(\\?\$+[({]|\{[{%]|%[({]|`[a-z]+([ `]|$)|<(<|[\w-]*(>| |$))|(\{[\w.]*\}|%[a-z]|%[a-z]\w*%|¤)[^a-z\d]*$)/i;
 const PATH = /^((~|\.\.?)\/|\/[a-z._-]+(\/|$)|[A-Z]:\\|[a-z]{2,10}:\/\/)|^[\w./-]+\.(pem|key|json|txt|p12|ya?ml|env)$/;
+/** A call, a member, an argument, a concatenation, or the start of a list or a map. */
 const CODE =
-  /^([a-z_.]+[([]|(process|os|self|this|args|env|config|settings|var|secrets)\.[a-z_.]+\W*$|([a-z]+_)*(password|token|secret|key)[),]|\+\w*\+?$|[[{]\W*$|\{?\[?["'])/i;
-const KEYWORD = /^(null|undefined|str(ing)?|required|optional|read|write|await|tokens?|auth[a-z]*|is|and|the|for)$/i;
+  /^([a-z_.]+[([]|(process|os|self|this|args|env|config|settings|var|secrets)\.[a-z_.]+\W*$|[a-z_]*(password|token|secret|key)[),]|[a-z_]+\.[a-z_.]*(password|token|secret|key)\W*$|\+\w*\+?$|[[{]\W*$|\{?\[?["'])/i;
+const KEYWORD =
+  /^(null|undefined|str(ing)?|required|optional|read|write|await|tokens?|auth[a-z]*|(bearer|basic) ?|is|and|the|for)$/i;
 /** `--no-password` and sudo's `NOPASSWD` are switches. */
 const TAKES_NO_VALUE = /^(no|ask|prompt|with|use|skip|require|generate|show|print|reset)([_-]|passwd)/i;
 const NAME_OR_NUMBER = /^([a-z¤]+([-_./:,)}\]]|$)|\d{1,5}$)/i;

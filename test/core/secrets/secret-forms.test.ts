@@ -123,10 +123,12 @@ const HARMLESS = [
   'users:\n  - { name: ops, lock_passwd: false, sudo: "ALL=(ALL) NOPASSWD: /bin/ls" }',
   "token = get_token()\npassword = os.environ['DB']\nkey = process.env.API_KEY\nlogin(password=password)",
   'def login(user, password: str):\n  connect(password=password, token=access_token, host=host)',
+  "send({ token: reply.accessToken, apiKey: apiKey, authorization: 'Bearer ' + token })",
   'if token == expected:\n  pass',
   '{"token":null,"password":false,"secret":"db-password"}',
   'permissions:\n  id-token: write',
   'Checks the Bearer token. Password: ask the team lead.',
+  'DB password: see Lockbox. Token: смотри Lockbox',
   'resource.type="gce_instance" AND protoPayload.authorizationInfo.permission="compute.instances.get"',
   'DB_PASSWORD=projects/shop/secrets/db/versions/1',
   `ssh-ed25519 AAAAC3Nza/YC${filler(38)} ops@acme.example`,
@@ -215,3 +217,10 @@ it.each([
     expect(process.cpuUsage(began).user).toBeLessThan(2_000_000);
   }
 });
+
+it.each(['a;pwd={', 'a;pwd=', 'a password=', '--token=', 'token="', 'a://b:'])(
+  'megabytes after %j overflow no stack',
+  (start) => {
+    expect(blankSecrets(`${start}${'a@'.repeat(3_000_000)}`, '█').slice(0, 20)).toContain('█');
+  },
+);

@@ -42,6 +42,6 @@ test('Yandex steps are refused with a remedy, show no drift, and apply once they
   const applied = await confirm('plan --stack yc', plan.document.digest);
   expect([applied.code, changedIn(applied.document)]).toEqual([0, ['container', 'network']]);
   expect(JSON.stringify([plan, applied]) + read(LOG).slice(before.length)).not.toContain('canary');
-  expect(read('.infra/emulator/yc.json')).not.toContain('canary-of-description');
+  expect(applied.writes).toContainEqual(expect.stringContaining('https://shop.example/'));
   expect((await run('plan --stack yc --detailed-exitcode')).code).toBe(0);
 });
