@@ -73,7 +73,10 @@ const FORMS: readonly Form[] = [
 ];
 
 /** Every form without a scope has one of these, and most strings of a plan have none. */
-const MAY_HAVE_FORM = /[@=\s"'|{]|[\w-]{22}|hook|hc-ping|services\\?\/T|macros/i;
+const MAY_HAVE_FORM = new RegExp(
+  String.raw`[@=]|[\w-]{22}|${MAY_BE_SECRET.source}|bearer|curl|mysql|identified|hook|hc-ping|services\\?/T|macros`,
+  'i',
+);
 /** A quoted text, or a word of a shell or a query. A scheme such as `Bearer` may come first. */
 const NEXT_VALUE = new RegExp(
   String.raw`(?!\\?["']?\$[({])(?<quote>\\?["'](?![),;]*\s))?((Bearer|Basic|Token|OAuth|Api-Key) )?(?<secret>` +
