@@ -9,6 +9,15 @@ export const CANARY = 'canary-4711-value';
 export const SERVICE = `${PROJECT}/locations/europe-west1/services/web`;
 export const SERVICE_URN = `google:run:services:${SERVICE}`;
 
+/** `steps.made.value` is a password that only Secret Manager has. */
+export const GENERATED = [
+  google('store', 'secretmanager.secrets.ensure', { name: `${PROJECT}/secrets/db`, replication: { automatic: {} } }),
+  google('made', 'secretmanager.secrets.versions.ensure', {
+    secret: `${PROJECT}/secrets/db`,
+    generate: { length: 32 },
+  }),
+];
+
 export function container(variables: Readonly<Record<string, string>>, more = {}) {
   const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
   return { name: 'app', image: 'shop/app:1', env, ...more };
