@@ -1,17 +1,11 @@
 import { expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google, yamlText } from '../../support/cloud/playbooks.ts';
-import { PROJECT } from '../../support/cloud/resources.ts';
-import { openWatched, service } from '../../support/scenes/secrets.ts';
+import { GENERATED, openWatched, service } from '../../support/scenes/secrets.ts';
 
 const OTHERS = [
-  google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` }),
   google('account', 'iam.serviceAccounts.ensure', { project: 'acme-logs', name: 'runner' }),
-  google('store', 'secretmanager.secrets.ensure', { name: `${PROJECT}/secrets/db`, replication: { automatic: {} } }),
-  google('made', 'secretmanager.secrets.versions.ensure', {
-    secret: `${PROJECT}/secrets/db`,
-    generate: { length: 32 },
-  }),
+  ...GENERATED,
 ];
 const RESULT = 'steps.account.resource.uniqueId';
 
