@@ -5,10 +5,10 @@ import type { Owned, OwnershipModel } from '../log/fold.ts';
 import type { StackRow } from '../log/stack-rows.ts';
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../values/redaction-marks.ts';
-import type { Json } from '../values/value.ts';
+import { type Json, objectOf } from '../values/value.ts';
 import { hideAt, mayCarrySecret } from './env-and-header-values.ts';
 import type { Rendered } from './secret.ts';
-import { hideCopies, hideLike, redactedPlaces } from './secret-keys.ts';
+import { hideCopies, hideLike, isSecretLeaf, redactedPlaces } from './secret-keys.ts';
 
 /** A shorter value is too often an ordinary word. */
 const SHORTEST_SECRET = 6;
@@ -33,8 +33,21 @@ function withDecodedText(leaf: Rendered): Rendered {
   return typeof leaf === 'string' && BASE64.test(leaf) ? `${leaf} ${Buffer.from(leaf, 'base64')}` : leaf;
 }
 
+/** The inputs with free text that becomes arguments of `yc`. No step can have a secret there. */
+const YC_ARGUMENTS = ['environment', 'command', 'args', 'payload', 'description', 'snapshot_description', 'variables'];
+
+export function hideSecretArguments(desired: Json): Json {
+  if (!YC_ARGUMENTS.some((key) => key in objectOf(desired))) return desired;
+  return mapLeaves(desired, (leaf, keys) =>
+    YC_ARGUMENTS.includes(keys[0] ?? '') && typeof leaf === 'string' && isSecretLeaf(leaf, desired, keys)
+      ? REDACTED
+      : leaf,
+  ) as Json;
+}
+
 /** Names and locations stay, because reads and deletes need them. Neither has white space. */
-const isFreeText: PlaceTest = (root, keys) => mayCarrySecret(root, keys) || /\s/.test(String(memberAt(root, keys)));
+const isFreeText: PlaceTest = (root, keys) =>
+  mayCarrySecret(root, keys) || YC_ARGUMENTS.includes(keys[0] ?? '') || /\s/.test(String(memberAt(root, keys)));
 
 /** The model without these values of secret variables. */
 export function withoutVariables(model: OwnershipModel, secrets: readonly string[]): OwnershipModel {

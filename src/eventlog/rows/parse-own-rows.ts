@@ -8,10 +8,10 @@ import {
 } from '../../core/log/facts.ts';
 import { mayNameKey } from '../../core/log/former-encryption-keys.ts';
 import type { StackRow } from '../../core/log/stack-rows.ts';
-import { placesInClear } from '../../core/secrets/logged-secrets.ts';
-import { hideSecretPlaces, isSecretLeaf } from '../../core/secrets/secret-keys.ts';
-import { mapLeaves, placeText } from '../../core/value-paths.ts';
-import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
+import { hideSecretArguments, placesInClear } from '../../core/secrets/logged-secrets.ts';
+import { hideSecretPlaces } from '../../core/secrets/secret-keys.ts';
+import { placeText } from '../../core/value-paths.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, listOf, mapMembers, objectOf } from '../../core/values/value.ts';
 import { type IntentBody, OPERATIONS, type RowItem, STATUSES } from '../event-log.ts';
 import { needsEarlierEntry } from '../migrations/migrate.ts';
@@ -201,18 +201,6 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   if (isLosslessObject(guard) && isListOfTexts(Object.values(guard))) fields['guard'] = toJson(guard);
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
   return fact as ProviderFact;
-}
-
-/** The inputs with free text that becomes arguments of `yc`. No step can have a secret there. */
-const YC_ARGUMENTS = ['environment', 'command', 'args', 'payload', 'description', 'snapshot_description', 'variables'];
-
-function hideSecretArguments(desired: Json): Json {
-  if (!YC_ARGUMENTS.some((key) => key in objectOf(desired))) return desired;
-  return mapLeaves(desired, (leaf, keys) =>
-    YC_ARGUMENTS.includes(keys[0] ?? '') && typeof leaf === 'string' && isSecretLeaf(leaf, desired, keys)
-      ? REDACTED
-      : leaf,
-  ) as Json;
 }
 
 function isListOfTexts(value: LosslessJson | undefined): boolean {

@@ -122,8 +122,7 @@ describe('an unchanged value that is secret now', () => {
   });
 
   it('is in no report before that apply', async () => {
-    const { cloud, env, urns, leaksOf } = await openLogged();
-    env['DB_PASSWORD'] = OLD_VALUE;
+    const { cloud, urns, leaksOf } = await openLogged();
     expect(await leaksOf([...WITH_PLAYBOOK, ...fromLog(urns, cloud.emulator.url)])).toEqual([]);
   });
 
@@ -146,8 +145,7 @@ it('a rotated value is sent, and no report has the old one', async () => {
 });
 
 it("no report has a secret variable's value from a step that has left the playbook", async () => {
-  const { env, plan, leaksOf } = await openLogged([NETWORK, ...stepsWith('').filter(({ step }) => step === 'bucket')]);
-  env['DB_PASSWORD'] = OLD_VALUE;
+  const { plan, leaksOf } = await openLogged([NETWORK, ...stepsWith('').filter(({ step }) => step === 'bucket')]);
   expect(await leaksOf(WITH_PLAYBOOK)).toEqual([]);
   const { digest } = await plan('--prune');
   expect(await leaksOf([`apply playbook.yaml --prune --confirm ${digest} -v --out json=applied.json`])).toEqual([]);
@@ -173,8 +171,7 @@ it('the warning also ends for a step that only adopts', async () => {
 });
 
 it("a literal that contains a secret variable's value stays in its step's review", async () => {
-  const { env, plan, expectClean, watchedJson } = await openLogged(stepsWith(OLD_VALUE));
-  env['DB_PASSWORD'] = OLD_VALUE;
+  const { plan, expectClean, watchedJson } = await openLogged(stepsWith(OLD_VALUE));
   await expectClean();
   expect(warningsIn(await plan())).toEqual({});
   expect(JSON.stringify(await watchedJson('drift', 'playbook.yaml'))).not.toContain('SECRET_NOT_COMPARED');

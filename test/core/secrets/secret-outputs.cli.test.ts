@@ -27,7 +27,7 @@ test('plan, apply and output hide the outputs that a step would hide', async () 
     outputs: { ...hidden, db: { user: 'app', password: REDACTED }, service: SERVICE },
   });
   expect((await run('output', 'playbook.yaml', 'url')).text).toContain('is a secret');
-  expect(leaks().filter((where) => !where.startsWith('.infra/plans'))).toEqual(['playbook.yaml']);
+  expect(leaks()).toEqual(['playbook.yaml']);
 });
 
 test('a published output that becomes secret is withdrawn without its old value', async () => {

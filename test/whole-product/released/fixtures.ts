@@ -12,6 +12,8 @@ interface Fixture {
   readonly drifted?: readonly string[];
   /** The same with an open edit, for which the apply exits with 2 too. */
   readonly open?: readonly string[];
+  /** Their log has a secret in clear, so their first plan has a fact to record. */
+  readonly inClear?: readonly string[];
 }
 
 const stacks = (names: string) => names.split(' ').map((name) => `--stack ${name}`);
@@ -44,7 +46,7 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   '0.15.0/accepted': {},
   '0.15.0/passwords': { settled: ['shop.yaml'] },
   '0.16.0/posted': { settled: ['--all'] },
-  '0.16.0/results': { settled: stacks('legacy app db url data yc yc-db') },
+  '0.16.0/results': { settled: stacks('legacy app db url data yc yc-db'), inClear: stacks('url') },
   '0.16.0/titled': { settled: ['google.yaml --prune', 'yc.yaml --prune'] },
   '0.17.0/committed': { settled: stacks('titles') },
   '0.17.0/reverted': { settled: stacks('nulls removed declared uncleared masked options yc') },

@@ -44,7 +44,7 @@ async function expectQuietUpgrade(left: Left): Promise<string> {
   await expectNoOldValue(left);
   const logged = left.read(LOG).length;
   const applied = await left.carryOut('plan --stack env');
-  expect([applied.code < 3, applied.writes], JSON.stringify(applied.document.diagnostics)).toEqual([true, []]);
+  expect([applied.code, applied.writes], JSON.stringify(applied.document.diagnostics)).toEqual([0, []]);
   expect(left.read(LOG).slice(logged)).not.toContain('canary-of');
   expect(await warnings()).toEqual([]);
   await expectNoOldValue(left);
@@ -57,4 +57,10 @@ test('a literal of a form that only later releases know is hidden and recorded a
   left.edit(LOG, resealed);
   left.edit('env.yaml', (text) => withoutContainer(text).replace('{{ env.UPSTREAM }}', DSN));
   expect(await expectQuietUpgrade(left)).not.toContain('public_env');
+});
+
+test('so is a variable', async () => {
+  const left = await openLeft('0.18.0/kept');
+  left.edit('env.yaml', withoutContainer);
+  expect(await expectQuietUpgrade(left)).toContain('list UPSTREAM under public_env');
 });

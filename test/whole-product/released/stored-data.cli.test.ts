@@ -10,7 +10,7 @@ test('each folder with an emulator is in the table', () => {
   expect(Object.keys(FIXTURES).sort()).toEqual(folders.sort());
 });
 
-describe.each(Object.entries(FIXTURES))('%s', (fixture, { settled = [], drifted = [], open = [] }) => {
+describe.each(Object.entries(FIXTURES))('%s', (fixture, { settled = [], drifted = [], open = [], inClear = [] }) => {
   test('the log verifies, and owns what its release said', async () => {
     const { run } = await openLeft(fixture);
     expect(await run('log verify')).toMatchObject({ code: 0, document: { ok: true, diagnostics: [] } });
@@ -27,16 +27,16 @@ describe.each(Object.entries(FIXTURES))('%s', (fixture, { settled = [], drifted 
 
   test('no plan or apply sends a write, and drift finds nothing new', async () => {
     const { run, confirm } = await openLeft(fixture);
-    const expectAsLeft = async (selection: string) => {
+    const expectAsLeft = async (selection: string, unrecorded: readonly string[] = []) => {
       const drift = await run(`drift ${selection.replace(' --prune', '')}`);
       expect.soft([drift.code, drift.writes], `drift ${selection}`).toEqual([settled.includes(selection) ? 0 : 2, []]);
       const { code, document, writes } = await run(`plan ${selection} --detailed-exitcode`);
       const planned = [code, changesOf(document), writes];
-      expect.soft(planned, `plan ${selection}`).toEqual([open.includes(selection) ? 2 : 0, [], []]);
+      expect.soft(planned, `plan ${selection}`).toEqual([[...open, ...unrecorded].includes(selection) ? 2 : 0, [], []]);
       return document.digest;
     };
     for (const selection of selections) {
-      const { code, writes } = await confirm(`plan ${selection}`, await expectAsLeft(selection));
+      const { code, writes } = await confirm(`plan ${selection}`, await expectAsLeft(selection, inClear));
       expect.soft([code, writes], `apply ${selection}`).toEqual([open.includes(selection) ? 2 : 0, []]);
     }
     // The log now has rows of both releases.

@@ -3,12 +3,12 @@
 import { REMADE_VERSION } from '../../../../core/changes/differences.ts';
 import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { SOURCES, sourcesByPlace } from '../../../../core/secrets/secret-sources.ts';
+import { sourcesByPlace, storedSources } from '../../../../core/secrets/secret-sources.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Assessment, joinAssessments, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { placeText } from '../../../../core/value-paths.ts';
 import { OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
-import { type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
 import { type EditedValue, effectWarnings } from '../../../kit/edit-effects.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
@@ -118,10 +118,11 @@ function effectsOf(resource: Resource, live: PresentObservation): Diagnostic[] {
 function resentSecrets(resource: Resource, live: PresentObservation): readonly EditedValue[] {
   const { isRevised, mergeHistory } = mergeBehind(live);
   if (!isRevised) return [];
-  const { [SOURCES]: sources, ...others } = live.change.diff;
-  const [now, sent] = [sourcesByPlace(sources?.desired ?? null), sourcesByPlace(sources?.actual ?? null)];
+  const { diff } = live.change;
+  const now = sourcesByPlace(storedSources(displayObject(resource.desired)));
+  const sent = sourcesByPlace(storedSources(live.actual));
   const isNew = (path: string) =>
-    REVISION in others || REMADE_VERSION in others || !jsonEquals(now.get(path), sent.get(path));
+    REVISION in diff || REMADE_VERSION in diff || !jsonEquals(now.get(path), sent.get(path));
   const paths = secretsToResend(resource, mergeHistory.secrets?.compared).map((keys) =>
     placeText(resource.fields, keys),
   );
