@@ -9,6 +9,8 @@ import { hasSecretForm } from './secret-forms.ts';
 import { hideCopies, isSecretLeaf } from './secret-keys.ts';
 import { isPublicText, isSecretField } from './secret-words.ts';
 
+const ONE_EXPRESSION = /^\{\{(?!.*\{\{).*\}\}$/s;
+
 type NamedOutput = Pick<Output, 'name' | 'value' | 'secrets'> & { readonly isSecret?: boolean };
 
 /**
@@ -18,11 +20,12 @@ type NamedOutput = Pick<Output, 'name' | 'value' | 'secrets'> & { readonly isSec
 export function hideOutput<T extends NamedOutput>(output: T, secrets: readonly string[] = []): T {
   const root = { output: display(output.value) };
   const isSecret = (leaf: Value, keys: Keys) => {
-    const shown = display(leaf);
+    // A stored plan has the text of a template that waits for results.
+    const shown = isUnknown(leaf) && leaf.template !== null ? leaf.template.text : display(leaf);
     if (hideCopies(shown, secrets) !== shown) return true;
     // The result may turn out to be the name of a secret. It is judged once it is known.
-    if (isUnknown(leaf) && leaf.parts?.length === 1) return false;
-    if (isUnknown(leaf) && leaf.template !== null) return hasSecretForm(String(shown), false);
+    if (isUnknown(leaf) && (leaf.parts?.length === 1 || ONE_EXPRESSION.test(String(shown))))
+      return hasSecretForm(String(shown), false);
     const isByName = keys.length === 0 && typeof shown === 'string' && isSecretField(output.name);
     return (isByName && !isPublicText(shown)) || isSecretLeaf(shown, root, ['output', ...keys]);
   };

@@ -14,6 +14,8 @@ test('plan, apply and output hide the outputs that a step would hide', async () 
     url: DATABASE,
     waiting: `postgres://app:${CANARY}@{{ steps.web.resource.uid }}/shop`,
     filtered: `postgres://app:${CANARY}@{{ steps.web.resource.uid | upper }}/shop`,
+    joined: `{{ 'postgres://app:${CANARY}@' ~ steps.web.resource.uid }}`,
+    api_token: `${CANARY}{{ steps.web.resource.uid | upper }}`,
     db_password: `${CANARY}-4`,
     db: { user: 'app', password: `${CANARY}-5` },
     copy: 'key {{ workload.word }}',
