@@ -1,6 +1,7 @@
 import { renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { TOKEN } from '../../support/cloud/google.ts';
 import { topic } from '../../support/cloud/stacks.ts';
 import { runInfra } from '../../support/program/cli-host.ts';
 import { openPlainFolder, queue, remove } from '../../support/scenes/everyday.ts';
@@ -86,6 +87,36 @@ test('the values are those of the apply, not of a later plan, and a lost one is 
   expect((await folder.runFlat('orphans --set name=other')).code).toBe(2);
   remove(folder, 'envs/dev.yaml');
   expect(await folder.runFlat('orphans')).toEqual(ending(3, '--workload envs/dev.yaml'));
+});
+
+test.each(['from the project', 'as typed'])('a plan with paths %s serves in a subfolder', async (paths) => {
+  const folder = await openPlainFolder();
+  const { cloud } = folder;
+  const workload = { name: 'none', tag: 'v1' };
+  folder.writeWorkflow([topic('{{ workload.name }}-{{ workload.tag }}')], { workload });
+  for (const path of ['infra.yaml', '.git/HEAD', 'deep/empty.txt']) cloud.writeText(path, '');
+  cloud.writeText('envs/dev.yaml', 'name: orders');
+  const line = 'apply app.yaml --stack prod --workload envs/dev.yaml --set tag=v2';
+  const file = `.infra/plans/${await cloud.digestOf(line)}.json`;
+  await folder.confirmFlat(line);
+  if (paths === 'as typed') {
+    const workloads = [{ path: 'envs/dev.yaml', text: '' }];
+    const source = {
+      path: 'app.yaml',
+      full_path: join(cloud.folder, 'app.yaml'),
+      text: '',
+      sets: ['tag=v2'],
+      workloads,
+    };
+    cloud.writeText(file, JSON.stringify({ ...JSON.parse(cloud.readText(file)), source }));
+  }
+  const env = { INFRA_TEST_TOKEN: TOKEN, INFRA_ALLOW_ENDPOINT: cloud.emulator.url };
+  const using = 'using ../app.yaml, which stack prod last applied, with --set tag, --workload ../envs/dev.yaml';
+  for (const words of [['drift', '--stack', 'prod'], ['orphans']])
+    expect(await runInfra(words, { cwd: join(cloud.folder, 'deep'), env })).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining(using),
+    });
 });
 
 test('a secret value was not stored, so its flag is named', async () => {
