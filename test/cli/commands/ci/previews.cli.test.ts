@@ -1,5 +1,5 @@
 // The pipeline of `init --previews`, with each job as the identity that the bootstrap gives it.
-import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { Principal } from '../../../../src/emulator/google/options.ts';
@@ -100,6 +100,20 @@ test.each(FORGES)('%s: a pull request gets its preview and one comment, until it
   expect(pull.comments).toMatchObject([{ body: expect.stringContaining('`pr-1` is destroyed') }]);
   expect(await push(pull)).toMatchObject(ended(0, 'nothing is applied'));
   expect(await status('admin', 'GET', `/v1/${topic}`)).toBe(404);
+});
+
+test("a preview's comment and log have a public variable, and no exposed one", async () => {
+  const { forge, cwd, run } = await bootstrapped('github');
+  mkdirSync(join(cwd, 'caller/infra'), { recursive: true });
+  writeFileSync(join(cwd, 'caller/infra/config.yaml'), 'expose_env: [HOOK]\npublic_env: [TEAM]', { mode: 0o600 });
+  edit(cwd, 'playbook.yaml', 'outputs: {', 'outputs: { hook: "{{ env.HOOK }}", team: "{{ env.TEAM }}",');
+  const pull = forge.open();
+  const [job] = previewJobs(cwd, forge, pull, 'synchronize');
+  const variables = { XDG_CONFIG_HOME: join(cwd, 'caller'), HOOK: 'madeup7hook', TEAM: 'madeup7team' };
+  const { code, output } = await run(job && { ...job, env: { ...job.env, ...variables } });
+  expect(code, output).toBe(0);
+  expect(pull.comments[0]?.body).toContain('madeup7team');
+  expect(output + JSON.stringify(pull.comments)).not.toContain('madeup7hook');
 });
 
 test.each(FORGES)('%s: a preview that lacks a role writes nothing, and names the remedy', async (kind) => {
