@@ -1,7 +1,5 @@
 // The things that every refusal of a stale digest tells, in the terminal and on a pull request.
 
-import { shortList } from '../diagnostics.ts';
-
 /** The release of infra that made a plan. Null if the stored plan or the comment names none. */
 export type PlannedBy = string | null;
 
@@ -14,7 +12,7 @@ export function otherReleaseText(plannedBy: PlannedBy | undefined, running: stri
 
 /** The digest covers a public variable's value, and only the name of a secret one. Empty without variables. */
 export function variableListsText(variables: readonly string[]): string {
-  const names = shortList(variables.map((name) => `env.${name}`));
+  const names = variables.map((name) => `env.${name}`).join(', ');
   return variables.length === 0 ? '' : `The plan and the apply need the same public_env for ${names}.`;
 }
 

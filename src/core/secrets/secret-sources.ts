@@ -26,7 +26,7 @@ import {
   type Value,
   type ValueObject,
 } from '../values/value.ts';
-import { blankOf, type PublicText } from './public-text.ts';
+import { blankOf, hasPublicText, hasWords, type PublicText } from './public-text.ts';
 import type { Secret, Secrets } from './secret.ts';
 import { redactedPlaces } from './secret-keys.ts';
 import { isOrigin, type Origin } from './secret-results.ts';
@@ -217,9 +217,11 @@ export function keysUsedBy({ secrets }: { readonly secrets?: Secrets | undefined
 export class ResolvedSecrets {
   readonly #results = new Map<Reference, Json>();
   readonly #pairs: ReturnType<typeof paired>;
+  readonly #sources: Value;
 
   constructor(secrets: Secrets, desired: ValueObject) {
     this.#pairs = paired(secrets, desired);
+    this.#sources = storedSources(desired);
     for (const { secret, entry } of this.#pairs)
       for (const [position, ref] of secret.refs.entries()) {
         const result = secret.results.has(ref) ? secret.results.get(ref) : entry.from[position];
@@ -280,14 +282,24 @@ export class ResolvedSecrets {
   }
 
   /** The secret's public text, with each public result in place of its blank. */
-  textOf({ refs, publicText }: Secret): PublicText {
-    const results = refs.flatMap((ref) => {
+  textOf(secret: Secret): PublicText {
+    const results = secret.refs.flatMap((ref) => {
       const result = ref.isPayload ? undefined : this.#results.get(ref);
       const isText = (typeof result === 'string' && result !== NO_SUCH_RESULT) || typeof result === 'number';
       return isText ? [[blankOf(ref).expression, String(result)] as const] : [];
     });
     const filled = new Map(results);
-    return publicText().map((part) => (typeof part === 'string' ? part : (filled.get(part.expression) ?? part)));
+    return secret.publicText().map((part) => (typeof part === 'string' ? part : (filled.get(part.expression) ?? part)));
+  }
+
+  /**
+   * Whether a live string has the text around the secret. Undefined if that tells nothing: with other sources than those
+   * `applied`, the secret is sent again anyway, and the live text is an earlier one.
+   */
+  isAround(secret: Secret, live: Json, applied: Json | undefined): boolean | undefined {
+    const isAsSent = secret.refs.length === 0 || jsonEquals(display(this.#sources), storedSources(applied));
+    const text = this.textOf(secret);
+    return isAsSent && typeof live === 'string' && hasWords(text) ? hasPublicText(live, text) : undefined;
   }
 
   /** Undefined in place of an error. A template that fails is reported when the secret is sent. */

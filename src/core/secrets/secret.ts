@@ -53,8 +53,6 @@ export class Secret {
    * notices an edit of the string without reading the payload. Otherwise null.
    */
   readonly form: string | null;
-  /** Until the loader has taken the secret out of a step's input, the text may have secrets that are written out. */
-  readonly publicText: () => PublicText;
   /** A plan shows the public text, because its only secrets are variables that nothing marks as such. */
   readonly isShown: boolean;
   /** Set for a version's payload whose variable this run lacks: the error of any attempt to send it. */
@@ -63,6 +61,7 @@ export class Secret {
   readonly isByForm: boolean;
   readonly [MARKS]: SecretMarks | undefined;
   #results: ReadonlyMap<Reference, Json> = NO_RESULTS;
+  readonly #publicText: SecretOrigin['publicText'];
   readonly #read: (results: ReferenceLookup) => Json | undefined;
 
   constructor(origin: SecretOrigin, read: (results: ReferenceLookup) => Json | undefined) {
@@ -71,7 +70,7 @@ export class Secret {
     this.refs = refs;
     this.required = required;
     this.form = form;
-    this.publicText = origin.publicText ?? (() => [{ expression: this.sources.join(', ') }]);
+    this.#publicText = origin.publicText;
     this.isShown = origin.isShown ?? false;
     this.whyMissing = whyMissing;
     this.isByForm = isByForm;
@@ -92,9 +91,14 @@ export class Secret {
     return Secret.of(REDACTED);
   }
 
-  /** The same value, with another origin. */
-  with(changes: Partial<SecretOrigin>): Secret {
-    return new Secret({ ...this, ...changes }, this.#read);
+  /** The same value with another origin, unless `read` converts it. */
+  with(changes: Partial<SecretOrigin>, read = this.#read): Secret {
+    return new Secret({ ...this, publicText: this.#publicText, ...changes }, read);
+  }
+
+  /** Until the loader has taken the secret out of a step's input, the text may have secrets that are written out. */
+  publicText(): PublicText {
+    return this.#publicText?.() ?? [{ expression: this.sources.join(', ') }];
   }
 
   /** The secret results among `refs` that are known by now. They are kept nowhere else. */

@@ -208,7 +208,7 @@ export class SecretInput {
 
   /** A variable that reaches one secret place is secret everywhere. The trace also has the public ones. */
   #markVariables(root: Rendered, keys: Keys, secret: Rendered = null): void {
-    if (this.#isSecretPlace(root, keys))
+    if (this.#isSecretPlace(root, keys) || this.#of.action.fieldMarks?.isNewerSecret?.(keys, PLAIN_WORD))
       this.#of.environment.markSecret(sourcesIn([secret, memberAt(this.#traced, keys) ?? null]));
   }
 

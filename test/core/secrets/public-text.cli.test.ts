@@ -61,3 +61,18 @@ test('drift finds a hand edit beside a variable that it lacks', async () => {
   const { resources } = await cloud.json('drift playbook.yaml');
   expect(resources.filter(({ drift }: { drift: string }) => drift === 'modified')).toHaveLength(1);
 });
+
+test("drift finds a hand edit of a project's script that has a generated password", async () => {
+  const { cloud, write, applyWatched, run } = await openWatched();
+  const input = { project: 'acme-logs', key: 'startup-script', value: SCRIPT };
+  write([...GENERATED, google('script', 'compute.projects.metadata.ensure', input)]);
+  await applyWatched();
+  expectExit(await run('drift', 'playbook.yaml'), 0);
+  const path = '/compute/v1/projects/acme-logs';
+  const { commonInstanceMetadata: metadata } = Object(await cloud.outOfBand('GET', path, undefined, 'compute'));
+  metadata.items[0].value += 'reboot\n';
+  await cloud.outOfBand('POST', `${path}/setCommonInstanceMetadata`, metadata, 'compute');
+  expectExit(await run('drift', 'playbook.yaml'), 2);
+  await applyWatched();
+  expectExit(await run('drift', 'playbook.yaml'), 0);
+});

@@ -14,7 +14,7 @@ function withOutput(output: string) {
 
 test.each([
   `{ value: ${HOOK}, sensitive: true }`,
-  '{ value: "{{ env.HOOK }}", secret: true }',
+  `{ value: ${HOOK}, secret: true }`,
   `{ value: [${HOOK}], sensitive: "{{ 1 < 2 }}" }`,
 ])('only scripts get the value of %s', async (output) => {
   const { run, plan } = withOutput(output);

@@ -104,11 +104,11 @@ describe('an unmarked variable', () => {
       expect(text).toContain('run --safe {{ env.PLAIN }}');
       expect(text).not.toMatch(/ and \{\{|written/);
       expect(text.match(/does not cover the value of env.PLAIN/g)).toHaveLength(1);
-      expect(text).toMatch(/public(_|&#95;)env/);
+      expect(text).toMatch(/VALUES(_|&#95;)NOT(_|&#95;)COVERED.*public(_|&#95;)env/s);
     }
     await applyWatched();
     expect(await liveVariables()).toMatchObject({ HOOK: CANARY });
-    expect((await run('plan', 'playbook.yaml')).text).not.toContain('public_env');
+    expect((await run('plan', 'playbook.yaml')).text).not.toContain('VALUES_NOT_COVERED');
     write([service({ ...variables, ADDED: 'x-{{ env.PLAIN }}' }, { args: ['run --wipe {{ env.PLAIN }}'] })]);
     expect((await run('plan', 'playbook.yaml')).text).toMatch(/x-\{\{ env.PLAIN }}.*run --wipe \{\{ env.PLAIN }}/s);
     expect(leaks()).toEqual([]);

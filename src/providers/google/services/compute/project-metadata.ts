@@ -160,8 +160,16 @@ function knownSecret({ declaration: { secrets }, desired }: Target): Json | unde
   return secrets && secret && new ResolvedSecrets(secrets, desired).reveal(secret);
 }
 
-function shownValue(value: Json, { desired, recorded }: Target, secret: Json | undefined): Json {
-  if (isHidden(desired['value'])) return secret === undefined || scalarText(secret) === value ? REDACTED : OTHER_SECRET;
+/** Whether the live value has the text around the step's secret. Undefined if that can't be told. */
+function hasSameText({ declaration: { secrets }, desired, recorded }: Target, live: Json): boolean | undefined {
+  const secret = secrets?.get('value');
+  return secrets && secret && new ResolvedSecrets(secrets, desired).isAround(secret, live, recorded);
+}
+
+function shownValue(value: Json, target: Target, secret: Json | undefined): Json {
+  const { desired, recorded } = target;
+  const isSame = secret === undefined ? hasSameText(target, value) !== false : scalarText(secret) === value;
+  if (isHidden(desired['value'])) return isSame ? REDACTED : OTHER_SECRET;
   const isSecret = isHidden(objectOf(recorded)['value']) || isSecretLeaf(value, { ...desired, value }, ['value']);
   const declared = displayObject(desired);
   const isUndeclared = undeclaredValues({ ...declared, value }, declared, recorded ?? null).length > 0;
@@ -184,7 +192,7 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
   const [list] = shownKeyLists({ key, value: live }, displayObject(desired), target.recorded ?? null);
   const value = list?.shown ?? shownValue(live, target, secret);
   // Without a step, the target is the fact itself.
-  const applied = recorded ?? (target.declaration.secrets?.has('value') ? {} : desired);
+  const applied = recorded ?? (target.declaration.secrets?.get('value')?.refs.length ? {} : desired);
   const sent = target.remadeVersion === undefined ? storedSources(applied) : null;
   const sources = secret === undefined && asLiveSources(desired, sent);
   return found(target, withoutKeyMarks({ key, value }), {
@@ -192,6 +200,7 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
     actual: { ...displayObject(desired), value, ...sources },
     ...(list && { omitted: async () => shortLoginsIn({ key, value: live }, 'value') }),
     comparedSecrets: secret === undefined ? [] : ['value'],
+    sameTexts: hasSameText(target, live) ? ['value'] : [],
   });
 }
 

@@ -230,7 +230,10 @@ it("names only the secret's field, and each source once, when a new version meet
 
 it('needs no variable for drift and destroy of a secret that also has a payload', async () => {
   const { env, run, write, applyWatched } = await open();
-  write([...steps(1).slice(0, 2), service({ DSN: '{{ env.DB_PASSWORD ~ env.PLAIN ~ steps.password.value }}' })]);
+  write([
+    ...steps(1).slice(0, 2),
+    service({ DSN: '{{ env.DB_PASSWORD ~ env.CI_COMMIT_SHA ~ steps.password.value }}' }),
+  ]);
   await applyWatched();
   delete env['DB_PASSWORD'];
   expectExit(await run('drift', 'playbook.yaml'), 0);
