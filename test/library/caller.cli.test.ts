@@ -18,7 +18,7 @@ describe("the caller's configuration", () => {
   };
 
   it('exposes variables to playbooks, except untrusted ones', async () => {
-    const env = { ...configure('expose_env: [FOLDER, UNSET]\n'), FOLDER: 'from-env' };
+    const env = { ...configure('public_env: [FOLDER, UNSET]\n'), FOLDER: 'from-env' };
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK.replace('{{ workload.name }}', '{{ env.FOLDER }}'));
     const { code, stdout } = await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env });
     expect(code).toBe(0);
@@ -29,7 +29,7 @@ describe("the caller's configuration", () => {
   });
 
   it.each([
-    ['UNLISTED', [], /list UNLISTED under expose_env in \S+config\/infra\/config\.yaml/],
+    ['UNLISTED', [], /list UNLISTED under expose_env in \S+config\/infra\/config\.yaml, or under public_env/],
     ['UNSET', [], /env\.UNSET is not set(?!.*expose_env)/],
     ['API_TOKEN', [], /env\.API_TOKEN is not set(?!.*(expose_env|default))/],
     ['FOLDER', ['--untrusted'], /--untrusted hides(?!.*expose_env)/],

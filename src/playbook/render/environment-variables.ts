@@ -96,12 +96,12 @@ export class ExposedEnv {
     const orDefault = this.#isSecret(name) ? '' : ', or use `| default(...)`';
     if (listing?.names.includes(name))
       return new Missing(`${ENV}${name} is not set`, () => `set the environment variable ${name}${orDefault}`);
-    const isPlain = !this.#isSecret(name) && !isForgeVariable(name);
-    const lists = isPlain ? 'expose_env if it is a secret, else under public_env,' : 'expose_env';
+    const orPublic = this.#isSecret(name) || isForgeVariable(name) ? '' : ', or under public_env if it is no secret';
     return new Missing(`env has no ${JSON.stringify(name)}`, (budget) =>
       listing === null
         ? '--untrusted hides every environment variable: use `| default(...)`'
-        : (similarKey(name, [this.exposed], budget) ?? `list ${name} under ${lists} in ${listing.file}${orDefault}`),
+        : (similarKey(name, [this.exposed], budget) ??
+          `list ${name} under expose_env in ${listing.file}${orPublic}${orDefault}`),
     );
   }
 

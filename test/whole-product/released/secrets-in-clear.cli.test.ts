@@ -62,5 +62,6 @@ test('a literal of a form that only later releases know is hidden and recorded a
 test('so is a variable', async () => {
   const left = await openLeft('0.18.0/kept');
   left.edit('env.yaml', withoutContainer);
+  left.edit('.config/infra/config.yaml', (text) => text.replace('["UPSTREAM"]}', '[]}'));
   expect(await expectQuietUpgrade(left)).toContain('list UPSTREAM under public_env');
 });
