@@ -20,7 +20,7 @@ type NamedOutput = Pick<Output, 'name' | 'value' | 'secrets'> & { readonly isSec
 export function hideOutput<T extends NamedOutput>(output: T, secrets: readonly string[] = []): T {
   const root = { output: display(output.value) };
   const isSecret = (leaf: Value, keys: Keys) => {
-    // A stored plan has the text of a template that waits for results.
+    // A report shows the text around the results that a template waits for.
     const shown = isUnknown(leaf) && leaf.template !== null ? leaf.template.text : display(leaf);
     if (hideCopies(shown, secrets) !== shown) return true;
     // The result may turn out to be the name of a secret. It is judged once it is known.

@@ -49,11 +49,10 @@ export class StepTokens {
   leakFrom(step: Step): boolean {
     if (this.#tokens.length === 0 || step.skip !== null) return false;
     const { auth, desc: _, positions: __, source: ___, ...rest } = step;
-    const secrets = [...(step.secrets?.values() ?? [])].filter(({ refs }) => refs.length === 0);
-    return containsSecret(
-      [rest, secrets.map((secret) => secret.reveal()), auth && { ...auth, token: null }],
-      this.#tokens,
+    const secrets = [...(step.secrets?.values() ?? [])].map((one) =>
+      one.refs.length === 0 ? one.reveal() : one.publicText(),
     );
+    return containsSecret([rest, secrets, auth && { ...auth, token: null }], this.#tokens);
   }
 
   scrub(item: Diagnostic): Diagnostic {

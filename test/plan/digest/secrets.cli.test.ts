@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectExit, stepAt } from '../../support/cloud/google.ts';
+import { expectExit, stepAt, TOKEN } from '../../support/cloud/google.ts';
 import { google, yamlText } from '../../support/cloud/playbooks.ts';
 import { GENERATED, openWatched, service } from '../../support/scenes/secrets.ts';
 
@@ -92,4 +92,56 @@ test('an edit around a secret after the review is refused, and the refusal names
   expect(refused.text).toContain('around_secret.template.containers[app].args[0]');
   expect(JSON.stringify(cloud.emulator.requests)).not.toContain('--wipe');
   expect(leaks()).toEqual([]);
+});
+
+test.each([
+  ['a result', `{{ ${RESULT} }}`, ['playbook.yaml']],
+  ["another stack's output", '{{ needs.shared.outputs.id }}', ['--all']],
+  ["a filter of another stack's output", '{{ needs.shared.outputs.id | upper }}', ['--all']],
+])('an apply resumes although %s beside a secret has become known', async (_, result, operands) => {
+  const { cloud, write, run, watchedJson, liveVariables } = await openWatched();
+  const web = service({ COMMAND: `run {{ env.PLAIN }} ${result}` });
+  const book = (name: string, keys: object) =>
+    cloud.writeText(
+      `${name}.yaml`,
+      yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults: cloud.defaults, ...keys }),
+    );
+  write([...OTHERS, web]);
+  book('base', { workflow: OTHERS, outputs: { id: `{{ ${RESULT} }}` } });
+  book('app', { workflow: [web] });
+  if (operands[0] === '--all')
+    cloud.writeText(
+      'infra.yaml',
+      'stacks: { base: { playbooks: [base.yaml] }, app: { playbooks: [app.yaml], needs: { shared: base } } }',
+    );
+  const { digest } = await watchedJson('plan', ...operands);
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
+  cloud.emulator.addFault({
+    method: 'POST',
+    path: 'europe-west1/services',
+    action: { kind: 'respond', status: 400, body },
+  });
+  expect((await run('apply', '--confirm', digest)).text).toContain('1 failed');
+  cloud.emulator.clearFaults();
+  expectExit(await run('apply', '--confirm', digest), 0);
+  expect((await liveVariables())['COMMAND']).toMatch(/^run canary\S+ \d+$/);
+});
+
+test('a stored plan has no text of a template that waits for a result', async () => {
+  const { cloud, plan, leaks } = await openWatched();
+  const waiting = `{{ ${RESULT} | default('unused-word') }}`;
+  const head = { apiVersion: 'infra/v1', metadata: { name: 'shop' }, defaults: { ...cloud.defaults, stack: 'prod' } };
+  cloud.writeText(
+    'playbook.yaml',
+    yamlText({ ...head, workflow: [...OTHERS, service({ ID: waiting })], outputs: { id: waiting } }),
+  );
+  expect((await plan()).digest).toBeTypeOf('string');
+  expect(leaks(/unused-word/)).toEqual(['playbook.yaml']);
+});
+
+test("a step's token is refused in the text around a secret", async () => {
+  const { write, run } = await openWatched();
+  write([...OTHERS, service({ COMMAND: `run ${TOKEN} {{ env.PLAIN }} {{ ${RESULT} }}` })]);
+  const refused = await run('plan', 'playbook.yaml');
+  expect([refused.code, refused.text.includes(TOKEN)]).toEqual([3, false]);
 });

@@ -101,14 +101,22 @@ test('a new pipeline names the environment variables that its jobs will lack', a
 
 test('init refuses an unmarked variable in an image as validate does, and takes a public one', async () => {
   const { cwd, declare } = await repository([TOPIC]);
-  declare([step('app', 'run.services.ensure', { name: 'app', template: { containers: [{ image: '{{ env.IMAGE }}' }] } })]);
+  declare([
+    step('app', 'run.services.ensure', { name: 'app', template: { containers: [{ image: '{{ env.IMAGE }}' }] } }),
+  ]);
   mkdirSync(join(cwd, 'caller/infra'), { recursive: true });
   const initUnder = (lists: string) => {
     writeFileSync(join(cwd, 'caller/infra/config.yaml'), lists, { mode: 0o600 });
     return infraInside(['init', '--access'], { cwd, env: { XDG_CONFIG_HOME: join(cwd, 'caller'), IMAGE: 'app:1' } });
   };
-  expect(await initUnder('expose_env: [IMAGE]')).toMatchObject({ code: 3, stderr: expect.stringContaining('public_env') });
-  expect(await initUnder('public_env: [IMAGE]')).toMatchObject({ code: 0, stdout: expect.stringContaining('roles/run') });
+  expect(await initUnder('expose_env: [IMAGE]')).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('public_env'),
+  });
+  expect(await initUnder('public_env: [IMAGE]')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('roles/run'),
+  });
 });
 
 test('a new pipeline names the variables that only its apply job needs', async () => {
