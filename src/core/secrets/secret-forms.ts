@@ -86,9 +86,9 @@ const NEXT_VALUE = new RegExp(
 /** `$NAME`, `$name` or `$dbPassword`, but not `$ecr3t`. */
 const VARIABLE =
   /^\\?\$+([A-Z_][A-Z\d_]*|\d|[a-z_]+|[a-zA-Z]*(Pass|Pw|Token|Secret|Key)[a-z]*)($|[\s$/\\.,:'")}|>[\]-])/;
-/** `${NAME}`, `$(command)`, `{{ name }}`, `<name>`, `{name}`, `%s`, `%NAME%` or a placeholder, but not `%2Bx`. */
+/** `${NAME}`, `$(command)`, `{{ name }}`, `<name>`, `{name}`, `%s`, `%NAME%`, stars or a placeholder, but not `%2Bx`. */
 const SUBSTITUTION =
-  /^(\\?\$+[({]|\{[{%]|%[({]|`[a-z]+([ `]|$)|<(<|[\w-]*(>| |$))|(\{[\w.]*\}|%[a-z]|%[a-z]\w*%|¤)[^a-z\d]*$)/i;
+  /^(\\?\$+[({]|\{[{%]|%[({]|`[a-z]+([ `]|$)|<(<|[\w-]*(>| |$))|(\{[\w.]*\}|%[a-z]|%[a-z]\w*%|¤|\*{3}[a-z]*\*{3})[^a-z\d]*$)/i;
 const PATH = /^((~|\.\.?)\/|\/[a-z._-]+(\/|$)|[A-Z]:\\|[a-z]{2,10}:\/\/)|^[\w./-]+\.(pem|key|json|txt|p12|ya?ml|env)$/;
 /** A call, a member, an argument, a concatenation, or the start of a list or a map. */
 const CODE =

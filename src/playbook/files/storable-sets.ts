@@ -1,5 +1,6 @@
 // Decides by the plan which typed text may be repeated. Text that the plan shows tells nobody anything new.
 import { isPlainWord } from '../../core/secrets/env-and-header-values.ts';
+import { printedText } from '../../core/secrets/public-text.ts';
 import { redact } from '../../core/secrets/redaction.ts';
 import { Secret } from '../../core/secrets/secret.ts';
 import type { Playbook } from '../../core/steps/step.ts';
@@ -67,6 +68,7 @@ export function planTexts({ steps, defaults = [], outputs = [] }: Playbook, toke
     const redacted = redact(input);
     const { address, stack, commonKeys, endpoint, guard, modifiers = {} } = step;
     shown.push(address, stack, commonKeys, endpoint, guard, redacted, display(modifiers), knownPieces(step.input));
+    for (const secret of step.secrets?.values() ?? []) if (secret.isShown) shown.push(printedText(secret.publicText()));
     if (!jsonEquals(input, redacted)) hidden.push(input);
     for (const { auth, secrets } of [step, ...(step.declares ?? [])])
       hidden.push(auth?.token, outlines(secrets?.values()));

@@ -170,3 +170,9 @@ test.each([
   expectExit(refused, 5);
   expect(refused.text.replace(/\s+/g, ' ')).toContain('need the same public_env for env.PLAIN');
 });
+
+test('a --set is stored if the plan shows it beside an unmarked variable', async () => {
+  const { write, plan, run } = await withLists('expose_env: [PLAIN]');
+  write([service({ COMMAND: 'run {{ workload.tag }} {{ env.PLAIN }}' })]);
+  expectExit(await run('apply', '--confirm', (await plan('--set', 'tag=v2')).digest), 0);
+});

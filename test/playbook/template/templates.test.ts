@@ -4,9 +4,10 @@ import { REFUSALS, VALUES, WORKLOAD } from './support/templates.ts';
 
 function value(expression: string): Promise<unknown> {
   const yaml = JSON.stringify(expression);
-  return inputOf(playbook(projectStep(`{ note: ${yaml} }`), WORKLOAD), { env: { CI: 'yes' } }).then(
-    (input) => input['note'],
-  );
+  return inputOf(playbook(projectStep(`{ note: ${yaml} }`), WORKLOAD), {
+    env: { CI: 'yes' },
+    envListing: { file: 'config.yaml', names: ['CI'], publicNames: ['CI'] },
+  }).then((input) => input['note']);
 }
 
 function failure(expression: string): Promise<string> {
