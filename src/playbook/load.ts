@@ -55,6 +55,8 @@ export interface LoadSettings {
   readonly envListing?: EnvListing;
   /** False for a command that sends no secret, and so works without them. */
   readonly needsSecrets?: boolean;
+  /** Refuses the same uses of variables as a plan, although it needs no secret. */
+  readonly isValidation?: boolean;
   readonly project?: ProjectConfig | null;
   /** The stack for steps that set none. */
   readonly stack?: string | null;
@@ -101,7 +103,8 @@ type Unrendered = NonNullable<Awaited<ReturnType<typeof readSources>>>;
 export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
   const files = source.files.map((file) => parseFile(file));
   const listing = settings.isUntrusted ? null : settings.envListing;
-  const environment = new ExposedEnv(settings.env ?? {}, settings.needsSecrets ?? true, listing);
+  const { env = {}, needsSecrets = true, isValidation = false } = settings;
+  const environment = new ExposedEnv(env, needsSecrets, listing, needsSecrets || isValidation);
   const playbooks: Unrendered[] = [];
   for (const file of files) {
     const playbook = await readSources(file, source, settings, environment);

@@ -108,13 +108,13 @@ export function isInNamedValue(fields: Keys): boolean {
   return isInHolder && !PAIR_NAMES.includes(key) && !ENVELOPE.test(key) && !SECRET_REFERENCE.test(key);
 }
 
-const URL_FIELD = /(ur[il]s?|endpoint)$/i;
+const URL_FIELD = /(ur[il]s?|endpoint|\.httpCheck\.path)$/i;
 
 /** Whether people put secrets at these keys: in a variable, a header, an argument, a script, a body or a URL. */
 export function mayCarrySecret(root: Rendered, keys: Keys): boolean {
   const fields = fieldKeys(keys);
   if (namedValueAt(root, keys) !== null || isInNamedValue(fields) || isInArguments(keys)) return true;
-  return PAYLOAD.test(anchoredPath(keys)) || URL_FIELD.test(fields.at(-1) ?? '');
+  return [PAYLOAD, URL_FIELD].some((field) => field.test(anchoredPath(keys)));
 }
 
 export function isPlainWord(text: string): boolean {

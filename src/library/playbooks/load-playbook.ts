@@ -68,6 +68,7 @@ async function loadWithNeeds(
     env: config.env,
     envListing: config.envListing,
     needsSecrets: NEEDS_SECRETS.includes(command) && !call.mayLackSecrets,
+    isValidation: command === 'validate',
     project: config.project,
     rules: config.rules,
     stack: options.stack,

@@ -6,9 +6,9 @@ import type { PlannedStep } from '../step-run.ts';
  * The names of the step's secret variables, and a hash of each hidden string's public text. `apply` reads the files
  * again, so only this notices an edit of the command around a token.
  */
-export function digestedSecrets({ item, change }: PlannedStep): JsonObject {
+export function digestedSecrets({ item, kind, change }: PlannedStep): JsonObject {
   const secrets = placedSecrets(item.step);
-  if (secrets.length === 0) return {};
+  if (secrets.length === 0 || kind === 'delete') return {};
   const variables = secrets.flatMap(({ secret }) => secret.variables);
   const texts = secrets.map(({ place, secret }) => {
     const hashed = JSON.stringify([secret.variables, secret.publicText()]);

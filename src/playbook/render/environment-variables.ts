@@ -50,15 +50,19 @@ export class ExposedEnv {
   readonly payloads = new Set<string>();
   /** Null if the playbook is untrusted. */
   readonly #listing: EnvListing | null;
+  /** False for a report, which takes a variable without a value for marked: its value may have a secret's form. */
+  readonly #judgesUnset: boolean;
 
   constructor(
     exposed: JsonObject,
     needsSecrets: boolean,
     listing: EnvListing | null = { file: '~/.config/infra/config.yaml', names: [], publicNames: [] },
+    judgesUnset = needsSecrets,
   ) {
     this.exposed = exposed;
     this.needsSecrets = needsSecrets;
     this.#listing = listing;
+    this.#judgesUnset = judgesUnset;
   }
 
   /** It grows whenever a rendering finds something out that earlier templates should have known. */
@@ -161,6 +165,7 @@ export class ExposedEnv {
 
   isUnmarked(name: string): boolean {
     const text = this.#textOf(name);
+    if (text === '' && !this.#judgesUnset) return false;
     const isNamed = isNamedLikeSecret(name) && (text === '' || !isPublicText(text));
     return this.#isSecret(name) && !this.#marked.has(name) && !isNamed && !hasSecretForm(text, false);
   }

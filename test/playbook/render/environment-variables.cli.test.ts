@@ -176,3 +176,18 @@ test('a --set is stored if the plan shows it beside an unmarked variable', async
   write([service({ COMMAND: 'run {{ workload.tag }} {{ env.PLAIN }}' })]);
   expectExit(await run('apply', '--confirm', (await plan('--set', 'tag=v2')).digest), 0);
 });
+
+test('reports work without a variable that only the form of its value marks', async () => {
+  const { cloud, write, applyWatched } = await withLists('expose_env: [PLAIN]', { PLAIN: `db://app:${CANARY}@db` });
+  write([service({}, { workingDir: '{{ env.PLAIN }}' })]);
+  await applyWatched();
+  for (const verb of ['drift', 'orphans', 'destroy']) expectExit(await cloud.run([verb, 'playbook.yaml']), 0);
+});
+
+test("an unmarked variable may stand in the path of an uptime check's URL", async () => {
+  const { write, run } = await withLists('expose_env: [PLAIN]');
+  const monitoredResource = { type: 'uptime_url', labels: { host: 'shop.example' } };
+  const input = { project: 'acme-logs', displayName: 'Up', monitoredResource, httpCheck: { path: '/{{ env.PLAIN }}' } };
+  write([google('check', 'monitoring.uptimeCheckConfigs.ensure', { ...input, timeout: '10s' })]);
+  expect((await run('plan', 'playbook.yaml')).text).toContain('path: "/{{ env.PLAIN }}"');
+});
