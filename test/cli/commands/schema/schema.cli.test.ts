@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
@@ -163,7 +163,8 @@ it.each([
 describe('the schemas of results', () => {
   it.each(['json', 'ndjson'])("fit each verb's %s, and the log", async (format) => {
     const cwd = temporaryFolder();
-    const playbook = join(ROOT, 'fixtures/kinds/service-account.yaml');
+    const playbook = join(cwd, 'playbook.yaml');
+    cpSync(join(ROOT, 'fixtures/kinds/service-account.yaml'), playbook);
     const run = async (schema: string, ...argv: string[]) => {
       const { stdout, code } = await infraInside([...argv, '--emulator', '--format', format], { cwd });
       const documents = format === 'json' ? [JSON.parse(stdout)] : linesOf(stdout);
