@@ -156,10 +156,28 @@ function* secretsIn(text: string, scope?: Scope): Generator<readonly [number, nu
       const span = match.indices?.groups?.['secret'] ?? NEXT_VALUE.exec(plain)?.indices?.groups?.['secret'];
       if (span === undefined) continue;
       const secret = plain.slice(...span);
-      end = span[1];
-      if (!isReference(secret) && (holds?.(secret, name ?? '') ?? true)) yield span;
+      end = endBeforeCommand(plain, ...span);
+      if (!isReference(secret) && (holds?.(secret, name ?? '') ?? true)) yield [span[0], end];
     }
   }
+}
+
+/** A shell's operator, or the next pair of a list such as `A=1,B=2`. */
+const COMMAND = /[;|<>`]|&&|\$\(|,(?=[\w-]+=)/;
+/** In double quotes, a shell still runs these. */
+const SUBSTITUTED_COMMAND = /`|\$\(/;
+
+/** The digest does not cover a secret, so one whose form has no closing sign must end where a command could start. */
+function endBeforeCommand(text: string, start: number, end: number): number {
+  const closing = text.charAt(end);
+  if (/[@}'-]/.test(closing)) return end;
+  const length = text.slice(start, end).search(closing === '"' ? SUBSTITUTED_COMMAND : COMMAND);
+  return length > 0 ? start + length : end;
+}
+
+/** The secrets in the text. */
+export function secretsWrittenIn(text: string): readonly string[] {
+  return [...secretsIn(text)].map((span) => text.slice(...span));
 }
 
 /** Whether the text has a secret in it. As a list's element, any value of `--db-password=x` counts too. */

@@ -18,6 +18,9 @@ export const UNKNOWN_RESULT = 'an unknown result';
 /** Starts the name of an environment variable in `Secret.sources`. */
 export const ENV = 'env.';
 
+/** The inputs that say which resource a step means. They take no secret, even a marked one. */
+export const LOCATORS: readonly string[] = ['name', 'parent', 'project'];
+
 interface SecretOrigin {
   readonly sources: readonly string[];
   readonly refs?: readonly Reference[];

@@ -90,7 +90,9 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
     );
   } catch (error) {
     const errors = diagnosticsOf(error).filter(isError);
-    const gap = `No role is derived for ${subject}: ${hintText(errors[0]?.detail ?? '')} Once infra validate passes, run infra init --access.`;
+    const { code, detail = '', hint } = errors[0] ?? {};
+    const remedy = code === 'SECRET_MISPLACED' && hint ? ` Hint: ${hintText(hint)}.` : '';
+    const gap = `No role is derived for ${subject}: ${hintText(detail)}${remedy} Once infra validate passes, run infra init --access.`;
     return { steps: [], deferred: [], usedEnv: [], payloadEnv: [], errors, gaps: [gap] };
   }
 }

@@ -87,8 +87,10 @@ export class ExposedEnv {
   /** Stands in for a secret variable that is empty or not set. Null: read the variable as usual. */
   standIn(name: string, isTracing: boolean): Secret | Missing | null {
     if (this.#textOf(name) !== '' || !(isTracing || this.#isSecret(name))) return null;
-    if (isTracing || !this.needsSecrets) return Secret.of(undefined, ENV + name);
-    if (!Object.hasOwn(this.exposed, name)) return null;
+    const isEmpty = Object.hasOwn(this.exposed, name);
+    const isNeeded = this.needsSecrets || (isEmpty && this.isUnmarked(name));
+    if (isTracing || !isNeeded) return Secret.of(undefined, ENV + name);
+    if (!isEmpty) return null;
     const hint = `give ${name} its value; CI leaves a secret empty when the job has no access to it`;
     return new Missing(`${ENV}${name} is a secret, and it is empty`, () => hint + this.#orPublic(name));
   }

@@ -1,5 +1,5 @@
 import { compareText } from '../../core/graph.ts';
-import { hideAt, mayCarrySecret } from '../../core/secrets/env-and-header-values.ts';
+import { mayCarrySecret } from '../../core/secrets/env-and-header-values.ts';
 import {
   BLANKED_LITERAL,
   hasLiteral,
@@ -7,7 +7,7 @@ import {
   withoutLiterals,
   withoutSecretWords,
 } from '../../core/secrets/public-text.ts';
-import { ENV, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
+import { ENV, LOCATORS, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
 import { hasSecretForm } from '../../core/secrets/secret-forms.ts';
 import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
@@ -16,7 +16,7 @@ import type { Step } from '../../core/steps/step.ts';
 import { eachLeaf, isPosition, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
 import { NO_SECRET, PLAIN_WORD, textWith } from '../../core/values/readable-unknowns.ts';
 import { isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
-import { isUnknown, type Json, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
+import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import { sampleOf } from '../render/deferred-templates.ts';
 import type { ExposedEnv } from '../render/environment-variables.ts';
 import type { Renderer } from '../render/render.ts';
@@ -101,7 +101,10 @@ export class SecretInput {
     if (takesSecrets && !isBesidePayload) return;
     const harm = isBesidePayload ? 'no plan would notice a new value' : 'no review would see this setting';
     const detail = `${names.map((name) => ENV + name).join(', ')} in ${place} counts as a secret, so ${harm}.`;
-    renderer.findings.add('SECRET_MISPLACED', detail, nodeAt(node, keys), { hint: environment.wayToDecide(names) });
+    const hint = LOCATORS.includes(keys.join('.'))
+      ? environment.wayToPublic(secret.sources)
+      : environment.wayToDecide(names);
+    renderer.findings.add('SECRET_MISPLACED', detail, nodeAt(node, keys), { hint });
   }
 
   #unmarkedIn({ variables }: Secret): readonly string[] {
@@ -109,15 +112,12 @@ export class SecretInput {
   }
 
   #publicText(secret: Secret, keys: Keys): PublicText {
-    // An argument such as `--password=x --safe` names its secret itself, and is not one as a whole.
-    const others = hideAt(this.#input as Json, [{ keys }]);
-    const isWhole = this.#isSecretPlace(others, keys);
     if (memberAt(this.#input, keys) instanceof Secret || secret.refs.length > 0) {
       const text = withoutLiterals(secret.publicText());
-      return isWhole ? withoutSecretWords(text) : text;
+      return this.#isSecretPlace(this.#input, keys) ? withoutSecretWords(text) : text;
     }
     const literal = withoutLiterals([String(secret.reveal())]);
-    return isWhole || !hasLiteral(literal) ? [BLANKED_LITERAL] : literal;
+    return hasLiteral(literal) ? literal : [BLANKED_LITERAL];
   }
 
   /** Null if the value is public, or is a literal that the kind will refuse. */

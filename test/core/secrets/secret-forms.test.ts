@@ -57,7 +57,7 @@ const SECRETS = [
   '#!/bin/sh\nexport DB_PASSWORD=«hunter2»\n/opt/shop/start --safe\n',
   '#!/bin/sh\nexport DB_PASSWORD="«two words»"; start',
   'PGPASSWORD=«hunter2» psql -h db && reboot',
-  'A=1\nDB_PASS=«a&b;c,d#e»\nB=2',
+  'A=1\nDB_PASS=«a&b,d#e»\nB=2',
   `set -e\nACCESS_TOKEN_SECRET=«${RANDOM}»\nSECRET_KEY_BASE=«${RANDOM}»\nSTRIPE_KEY=«${RANDOM}»`,
   `docker run -e API_TOKEN=\${API_TOKEN:-«hunter2}» app`,
   'printf "TOKEN=«hunter2»\\nMODE=web\\n"',

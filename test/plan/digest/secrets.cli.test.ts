@@ -46,6 +46,15 @@ test.each([
   ['DATABASE', 'postgres://app:hunter2@WORD/{{ env.DB_PASSWORD }}'],
   ['DATABASE', `postgres://app:hunter2@{{ ${RESULT} }}/WORD`],
   ['API_TOKEN', 'WORD {{ env.DB_PASSWORD }}'],
+  ['DB_CREDENTIALS', 'postgres://app:hunter2@WORD/shop'],
+  ['COMMAND', 'export API_TOKEN={{ env.PLAIN }};./WORD'],
+  ['COMMAND', '--set-env-vars=DB_PASSWORD={{ env.PLAIN }},MODE=WORD'],
+  ['COMMAND', 'mysql --password={{ env.PLAIN }}<WORD.sql'],
+  ['COMMAND', 'export API_TOKEN="{{ env.PLAIN }}$(WORD)"'],
+  ['COMMAND', 'export DB_PASSWORD=Hunter2x9;WORD'],
+  ['COMMAND', 'DB_PASSWORD=Hunter2x9&&/bin/WORD'],
+  ['COMMAND', 'export DB_PASSWORD="Hunter2x9$(WORD)"; run'],
+  ['COMMAND', 'curl https://hooks.slack.com/services/T000/B000/MadeUp7Zq2Lm9XcV4bN8sT1w|WORD'],
 ])('covers the text around a secret in %s: %s', async (name, template) => {
   const [first, again, edited] = await digestsWith(name, template, ['safe', 'safe', 'wipe']);
   expect(again).toBe(first);
@@ -60,6 +69,8 @@ test.each([
   ['COMMAND', `run {{ 'WORD' | secret }} {{ ${RESULT} }}`],
   ['COMMAND', "{{ {'password': 'WORD', 'login': env.DB_PASSWORD} | tojson }}"],
   ['DATABASE', 'postgres://app:WORD@db/shop'],
+  ['DATABASE', 'postgres://app:a;b|WORD@db/shop'],
+  ['COMMAND', "export DB_PASSWORD='a;b&&WORD'; run"],
   ['DATABASE', 'postgres://app:{{ workload.word }}@db/shop'],
   ['DATABASE', 'postgres://app:WORD@db/{{ env.DB_PASSWORD }}'],
   ['DATABASE', 'postgres://app:WORD{{ env.DB_PASSWORD }}@db/shop'],

@@ -88,9 +88,17 @@ describe('an unmarked variable', () => {
   test('is refused if it is empty', async () => {
     const { write, run } = await withLists('expose_env: [PLAIN]', { PLAIN: '' });
     write([service({ MODE: '{{ env.PLAIN }}' })]);
-    const refused = await run('plan', 'playbook.yaml');
-    expectExit(refused, 3);
-    expect(refused.text).toMatch(/is a secret, and it is empty.*public_env/s);
+    for (const verb of ['plan', 'validate']) {
+      const refused = await run(verb, 'playbook.yaml');
+      expectExit(refused, 3);
+      expect(refused.text).toMatch(/is a secret, and it is empty.*public_env/s);
+    }
+  });
+
+  test('is not offered the filter in a name, which takes no secret', async () => {
+    const { write, run } = await withLists('expose_env: [PLAIN]');
+    write([topic({ name: `${PROJECT}/topics/{{ env.PLAIN }}` })]);
+    expect((await run('plan', 'playbook.yaml')).text).toMatch(/public_env(?!.*secret }})/s);
   });
 
   test('has its name in the plan, which says once that the digest does not cover it', async () => {

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { usePublicValue } from '../../../core/secrets/public-env.ts';
+import { LOCATORS } from '../../../core/secrets/secret.ts';
 import { SOURCES, withDeclaredSources } from '../../../core/secrets/secret-sources.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../../core/steps/action-spec.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
@@ -142,7 +143,7 @@ function withSecrets(parsed: ParsedInput, { resource, spec }: GoogleAction, step
   const shown = displayObject(parsed.desired);
   const withOthers = mapLeaves(shown, (leaf) => (isHidden(leaf) ? 'other' : leaf)) as ValueObject;
   const isInUrn = isValid && resource?.urn(shown) !== resource?.urn(withOthers);
-  const locator = ['name', 'parent', 'project'].find((key) => step.secrets?.has(key));
+  const locator = LOCATORS.find((key) => step.secrets?.has(key));
   if (locator !== undefined || isInUrn) {
     const detail = "A secret can't be part of a resource's name or key: those are shown and recorded.";
     const hint = usePublicValue({ sources: [...step.secrets.values()].flatMap(({ sources }) => sources) });
