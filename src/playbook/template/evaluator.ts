@@ -21,6 +21,7 @@ import {
   derive,
   holdsSecret,
   isSecretFilter,
+  keepWrittenSecrets,
   leavesSecretsClosed,
   markSecret,
   revealed,
@@ -379,6 +380,7 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
   for (const one of operands) scope.budget.read(PER_VALUE * secretsIn(one).length);
   if (PICKS_ITEM.includes(name) && Array.isArray(value) && value.length === 0)
     return new Missing(`${name} of an empty list`);
+  const operation = byFilter(name, [...args.keys()]);
   if (!operands.some(holdsSecret) || leavesSecretsClosed(reader, read, args)) {
     const open = args as ReadonlyMap<string, Known>;
     const result = apply(value as Known, open, scope.budget);
@@ -386,9 +388,9 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
     if (use !== null) scope.noteAttribute?.(use);
     const warning = hashedFileset(expression);
     if (warning !== null) scope.noteAttribute?.({ attribute: '| hash', warning });
-    return result;
+    return keepWrittenSecrets(operation, operands, result, name === 'b64encode');
   }
-  return derive(byFilter(name, [...args.keys()]), operands.map(known), scope.budget, (plain, ...rest) =>
+  return derive(operation, operands.map(known), scope.budget, (plain, ...rest) =>
     apply(plain, new Map([...args.keys()].map((key, index) => [key, rest[index] ?? null])), scope.budget),
   );
 }

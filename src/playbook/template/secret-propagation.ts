@@ -2,9 +2,10 @@
 
 import { printedText } from '../../core/secrets/public-text.ts';
 import { isCollection, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
+import { hasSecretForm, secretsWrittenIn } from '../../core/secrets/secret-forms.ts';
 import { mapLeaves, memberAt } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
-import { MARKS, onceWeakly, type Value } from '../../core/values/value.ts';
+import { lazily, MARKS, onceWeakly, type Value } from '../../core/values/value.ts';
 import { gatherer } from './collect-leaves.ts';
 import type { Budget } from './cost-budget.ts';
 import { type Expression, partsOf, TemplateError } from './expression.ts';
@@ -66,6 +67,31 @@ export function derive(
     const hint = 'try the expression with a made-up value in `infra console` to see why';
     throw new TemplateError(error.code, `${operation.name} fails on the secret from ${sources.join(', ')}.`, hint);
   }
+}
+
+/**
+ * A filter may take the form from a secret that is written out, as `split` does to a URL with a password. So each string
+ * of its `result` that still has a part of that secret becomes a secret.
+ */
+export function keepWrittenSecrets(
+  operation: Operation,
+  operands: readonly Rendered[],
+  result: Known,
+  isEncoded: boolean,
+): Rendered {
+  const [text] = operands;
+  const parts =
+    typeof text === 'string'
+      ? secretsWrittenIn(text).flatMap((one) => one.toLowerCase().match(/[a-z\d]{4,}/g) ?? one)
+      : [];
+  if (parts.length === 0) return result;
+  const hasPart = (leaf: string) => isEncoded || parts.some((part) => leaf.toLowerCase().includes(part));
+  const publicText = lazily(() => operation.publicText(operands));
+  return mapLeaves(result, (leaf) =>
+    typeof leaf === 'string' && hasPart(leaf) && !hasSecretForm(leaf, false)
+      ? Secret.of(leaf, WRITTEN).with({ publicText })
+      : leaf,
+  );
 }
 
 const MOVES_ELEMENTS = [
