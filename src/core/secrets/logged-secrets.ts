@@ -6,7 +6,7 @@ import type { StackRow } from '../log/stack-rows.ts';
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../values/redaction-marks.ts';
 import { type Json, objectOf } from '../values/value.ts';
-import { hideAt, mayCarrySecret } from './env-and-header-values.ts';
+import { hideAt, mayCarrySecret, namedValueAt, namedValuesIn } from './env-and-header-values.ts';
 import type { Rendered } from './secret.ts';
 import { hideCopies, hideLike, isSecretLeaf, redactedPlaces } from './secret-keys.ts';
 
@@ -84,6 +84,21 @@ export function placesInClear(older: Json, newer: Json): readonly Keys[] {
 export function secretsInClear({ lastDesired, loggedDesired, inClear = [] }: Owned, declared: Json): readonly string[] {
   const logged = loggedDesired?.() ?? lastDesired;
   return [...inClear, ...placesInClear(logged, declared).map((keys) => placeText(logged, keys))];
+}
+
+/**
+ * The places of the variables that a claim's newest row has in clear, and that a run has hidden because the step now
+ * takes a variable of that name from a secret store.
+ */
+export function movedIntoStore({ lastDesired, loggedDesired }: Owned, declared: Json): readonly string[] {
+  if (loggedDesired === undefined) return [];
+  const [logged, mentioned] = [loggedDesired(), new Set<Rendered>()];
+  eachLeaf(declared, (leaf) => mentioned.add(leaf));
+  const withValue = new Set(namedValuesIn(declared).map(({ name }) => name));
+  return placesInClear(logged, lastDesired).flatMap((keys) => {
+    const name = namedValueAt(logged, keys)?.name ?? String(keys.at(-1));
+    return mentioned.has(name) && !withValue.has(name) ? placeText(logged, keys) : [];
+  });
 }
 
 /** The texts of some facts and stack rows, newest first, that a later one of the same resource or stack hides. */

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { secretsInClear } from '../../core/secrets/logged-secrets.ts';
+import { movedIntoStore, secretsInClear } from '../../core/secrets/logged-secrets.ts';
 import { wayToPublicEnv } from '../../core/secrets/public-env.ts';
 import { printedText } from '../../core/secrets/public-text.ts';
 import { variablesIn } from '../../core/secrets/secret.ts';
@@ -33,19 +33,13 @@ export function secretNotes(step: Step): readonly Diagnostic[] {
 /** Warns of the step's secrets that its last fact has in clear. The step's next fact hides them, and ends the warning. */
 export function secretsInLog(run: StepRun): readonly Diagnostic[] {
   const entry = ownEntry(run);
-  const { secrets: declared } = run.item.declaration;
-  if (entry === null || declared === undefined) return [];
+  if (entry === null) return [];
   const places = new Set(secretsInClear(entry, run.declared));
-  const secrets = placedSecrets({ input: run.declared, secrets: declared });
+  const secrets = placedSecrets({ input: run.declared, secrets: run.item.declaration.secrets ?? new Map() });
   const exposed = secrets.filter(({ place, secret }) => places.has(place) && !secret.isLookAlike);
-  if (exposed.length === 0) return [];
+  const all = [...exposed.map(({ place }) => place), ...movedIntoStore(entry, run.declared)];
   const sources = exposed.flatMap(({ secret }) => secret.sources);
-  return [
-    secretInLog(
-      exposed.map(({ place }) => place),
-      sources,
-    ),
-  ];
+  return all.length === 0 ? [] : [secretInLog(all, sources)];
 }
 
 /** `sources` are those of the secrets at these places. */

@@ -12,6 +12,9 @@ const REPORTS = [
   ...['service', 'container'].flatMap((step) => [`why ${step} --stack env`, `show ${step} --stack env`]),
 ];
 
+const CONFIG = '.config/infra/config.yaml';
+const withoutPublicEnv = (text: string) => JSON.stringify({ ...JSON.parse(text), public_env: [] });
+
 /** `yc` takes no secret, so the container's step has to go. */
 const withoutContainer = (playbook: string) => playbook.slice(0, playbook.indexOf('  - step: container'));
 
@@ -62,6 +65,27 @@ test('a literal of a form that only later releases know is hidden and recorded a
 test('so is a variable', async () => {
   const left = await openLeft('0.18.0/kept');
   left.edit('env.yaml', withoutContainer);
-  left.edit('.config/infra/config.yaml', (text) => text.replace('["UPSTREAM"]}', '[]}'));
+  left.edit(CONFIG, withoutPublicEnv);
   expect(await expectQuietUpgrade(left)).toContain('list UPSTREAM under public_env');
+});
+
+test('a team that moves the value into a secret store is told to rotate it, on both clouds', async () => {
+  const left = await openLeft('0.18.0/kept');
+  left.edit(CONFIG, withoutPublicEnv);
+  const inLockbox =
+    'lockbox_variables: [{ environment_variable: UPSTREAM, id: e6qexamplesecret0001, version_id: e6qexampleversion001, key: url }]';
+  left.edit('env.yaml', (text) =>
+    text
+      .replace('value: "{{ env.UPSTREAM }}"', 'valueSource: { secretKeyRef: { secret: upstream, version: "1" } }')
+      .replace(
+        'environment: { UPSTREAM: "{{ env.UPSTREAM }}" }',
+        `service_account_id: ajeexampleaccount001\n      ${inLockbox}`,
+      ),
+  );
+  const { document } = await left.run('plan --stack env');
+  const warned = document.steps.filter(({ diagnostics }: { diagnostics: { code: string }[] }) =>
+    diagnostics.some(({ code }) => code === 'SECRET_IN_LOG'),
+  );
+  expect(warned.map(({ address }: { address: string }) => address).sort()).toEqual(['container', 'service']);
+  expect(JSON.stringify(document)).not.toContain('canary-of-env');
 });
