@@ -31,7 +31,7 @@ test('the examples of docs/reference/playbook.md plan with the addresses that th
     const { code, stdout, stderr } = await runInfra(argv, {
       cwd,
       home: cwd,
-      env: { CI_COMMIT_SHA: 'abc', OTHER: 'x' },
+      env: { STRIPE_KEY: 'madeup', LOG_LEVEL: 'debug', OTHER: 'x' },
     });
     expect(code, stdout + stderr).toBe(0);
     return stdout;
@@ -40,7 +40,7 @@ test('the examples of docs/reference/playbook.md plan with the addresses that th
   const named = [...PAGE.matchAll(/- step: \w+ # (.*)/g)].flatMap(([, list = '']) => list.split(', '));
   expect(plan.steps.map(({ address }) => address)).toEqual(expect.arrayContaining(named));
   expect(plan.summary.create).toBe(35);
-  expect(await run('console', 'org.yaml', 'env')).toBe('{"CI_COMMIT_SHA":"abc"}\n');
+  expect(await run('console', 'org.yaml', 'env')).toBe('{"STRIPE_KEY":"***redacted***","LOG_LEVEL":"debug"}\n');
   await run('fmt', 'org.yaml');
   await run('apply', 'org.yaml', '--emulator', '--confirm', plan.digest ?? '');
   await run('plan', 'org.yaml', '--emulator', '--detailed-exitcode');

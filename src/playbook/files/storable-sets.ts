@@ -68,6 +68,8 @@ export function planTexts({ steps, defaults = [], outputs = [] }: Playbook, toke
     const redacted = redact(input);
     const { address, stack, commonKeys, endpoint, guard, modifiers = {} } = step;
     shown.push(address, stack, commonKeys, endpoint, guard, redacted, display(modifiers), knownPieces(step.input));
+    // A plan has these in its URNs, or its facts record them.
+    shown.push(step.settings, step.identity, step.logicalId, step.resourceId, step.auth?.credential);
     for (const secret of step.secrets?.values() ?? []) if (secret.isShown) shown.push(printedText(secret.publicText()));
     if (!jsonEquals(input, redacted)) hidden.push(input);
     for (const { auth, secrets } of [step, ...(step.declares ?? [])])
