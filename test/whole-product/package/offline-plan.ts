@@ -9,7 +9,7 @@ metadata: { name: cases }
 defaults: { stack: cases, reconcile: enforce, auth: { type: gcp_adc } }
 `;
 
-const CONFIG = { '.config/infra/config.yaml': 'expose_env: [CI, PASSWORD]' };
+const CONFIG = { '.config/infra/config.yaml': 'expose_env: [PASSWORD]\npublic_env: [CI]' };
 const env = { CI: 'yes', PASSWORD: 'canary-7f3a9c' };
 
 /** Runs the built program in a new folder with these files. */

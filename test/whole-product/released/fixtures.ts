@@ -52,7 +52,7 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   '0.17.0/reverted': { settled: stacks('nulls removed declared uncleared masked options yc') },
   '0.18.0/kept': KEPT,
   '0.18.0/team': { ...KEPT, settled: [...KEPT.settled, 'topics.yaml --stack topics --set count=50'] },
-  '0.18.0/literals': { settled: stacks('app') },
+  '0.18.0/literals': { settled: stacks('app'), inClear: stacks('app') },
   '0.18.0/killed-google': { settled: ['google.yaml'] },
   '0.18.0/killed-yc': {},
 };
