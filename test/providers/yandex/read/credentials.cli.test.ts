@@ -62,7 +62,7 @@ function freeTextsOf(field: InputField, path = field.key): readonly string[] {
   if (field.item !== undefined) return freeTextsOf(field.item, path);
   if (field.members !== undefined) return field.members.flatMap((one) => freeTextsOf(one, `${path}.${one.key}`));
   // Some inputs refuse a text that has a secret's form, and take any other.
-  const [url, inner] = [inUrl('x'), inPath('x')].map((text) => text.replace('token=', 'state='));
+  const [url, inner] = [inUrl('x'), inPath('x')].map((text) => text.replace('token=', 'code='));
   const samples = [url, inner, { a: url }] as Json[];
   const isFree = samples.some((sample) => field.read(sample, []).problems.length === 0);
   return isFree && !/^(description|name)$|_dependency$/.test(path) ? [path] : [];
