@@ -1,3 +1,5 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { applySchema, planSchema } from '../../support/cloud/contract.ts';
 import { fixturePath, writeFoundation } from '../../support/cloud/fixtures.ts';
@@ -135,11 +137,12 @@ it.concurrent('has nothing to do the second time, then shows exactly three out-o
 
 it.concurrent('as it stands: plans and applies with --emulator, and the second plan says nothing to do', async () => {
   const cwd = temporaryFolder();
-  const path = fixturePath('org-foundation');
+  const path = join(cwd, 'playbook.yaml');
+  cpSync(fixturePath('org-foundation'), path);
   const planned = await infra(['plan', path, '--emulator', '--format', 'json'], { cwd });
   const { digest, target, summary } = parsed(planned, planSchema);
   expect([target, summary.create]).toEqual(['emulator', 41]);
-  // By the digest alone: the plan store has the playbook.
+  // By the digest alone: the stored plan names the playbook.
   const applied = await infra(['apply', '--emulator', '--confirm', digest ?? '', '--format', 'json'], { cwd });
   expectExit(applied, 0);
   expect(parsed(applied, applySchema).summary).toMatchObject({ changed: 41 });

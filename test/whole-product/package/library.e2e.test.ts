@@ -109,7 +109,11 @@ assert.deepEqual(traits(), before);
 
 it('exports only what it promises, and leaves the process as it was', () => {
   writeFileSync(join(project, 'program.js'), PROGRAM);
-  const gateway = join(ROOT, 'fixtures/playbooks/yandex-gateway/playbook.yaml');
+  const gateway = 'gateway.yaml';
+  writeFileSync(
+    join(project, gateway),
+    readFileSync(join(ROOT, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), 'utf8'),
+  );
   const ended = run(process.execPath, ['program.js', gateway], { env: { DEBUG: '*' } });
   expect(ended).toEqual({ status: 0, stdout: '', stderr: '' });
 });
