@@ -369,6 +369,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(outputs.length > 0 && { outputs: hideOutputs(outputs, checked) }),
     ...(outputsRead.length > 0 && { outputsRead }),
     ...defaults,
+    ...(!written.isNoetl && ownPruning(defaults)),
     ...(written.unprotect.length > 0 && { unprotect: written.unprotect }),
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...listedFilesOf(open),
@@ -378,6 +379,12 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   };
   const read = { data: open.dataFiles, modules: open.used?.files, workloadReads };
   return { playbook, partial: null, diagnostics, scope: context, ...read };
+}
+
+function ownPruning({ prune, defaults = [] }: Pick<Playbook, 'prune' | 'defaults'>): Partial<Playbook> {
+  if (prune !== undefined) return { isOwnSyntax: true };
+  const enforces = defaults.some(({ reconcile }) => reconcile === 'enforce');
+  return { isOwnSyntax: true, byDefault: enforces ? 'prunes' : 'holds' };
 }
 
 function emptyLoopsOf({ context }: OpenPlaybook): Pick<Playbook, 'emptyLoops'> {

@@ -145,6 +145,12 @@ export interface FieldHistory {
   readonly prunes: boolean;
   /** The step has `dropped_fields: clear`, so its next apply clears them, even if this run does not. */
   readonly isClearedByApply?: boolean;
+  /**
+   * Set if a removed field must get what a new resource would have, or stay an open edit. `cleared`: the run clears the
+   * fields that have left the step since the last apply. `held`: it clears only what `prunes` does, because the log
+   * does not tell which fields an earlier release has kept on purpose.
+   */
+  readonly removals?: 'cleared' | 'held' | undefined;
 }
 
 /** The details about single fields that a plan's step or a drift report's entry prints. */

@@ -470,8 +470,9 @@ export function buildDefaults(context: PlaybookContext): Pick<Playbook, 'prune' 
     guard: lender === null ? addGuards(guards, 'defaults', place, findings) : guardsOf(lender).guard,
     provider,
   });
+  const prune = readFlag(renderField(defaults, 'prune', renderer));
   return {
-    prune: readFlag(renderField(defaults, 'prune', renderer)) === true,
+    ...(typeof prune === 'boolean' && { prune }),
     // Defaults may suit only one provider, or need a loop's `iter`. The real steps report real mistakes.
     defaults: CLOUD_NAMES.flatMap((provider) => findings.tentatively(() => stepFor(provider)) ?? []),
   };

@@ -80,7 +80,20 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   if (inputs?.size !== declarations?.entries.size) return null;
   const [files, filesets] = [part('files'), part('filesets')];
   const unprotect = readUnprotect(root, findings);
-  return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files, filesets, unprotect, steps };
+  return {
+    root,
+    inputs,
+    outputs,
+    name: name ?? '',
+    workload,
+    defaults,
+    data,
+    files,
+    filesets,
+    unprotect,
+    steps,
+    isNoetl,
+  };
 }
 
 /** Null if the key is missing, or an error was reported. */
