@@ -47,6 +47,14 @@ export interface DroppedField {
   readonly actual: Json;
 }
 
+/** A dropped field that an update could clear, and that stays. It is an open edit under `FieldHistory.removals`. */
+export interface KeptField extends DroppedField {
+  /** The keys that lead to the field in the step. */
+  readonly keys: readonly string[];
+  /** Why it stays, and the edits of the step that clear it or let go of it. */
+  readonly way: string;
+}
+
 /** A live value that an update would leave as it is, and that the new resource of a replacement won't have. */
 export interface Reset extends FieldDiff {
   readonly path: string;
@@ -101,6 +109,7 @@ export interface Change {
   /** The single values that differ, at any depth. Empty for a kind that compares only whole top-level fields. */
   readonly leaves: readonly Leaf[];
   readonly dropped: readonly DroppedField[];
+  readonly kept?: readonly KeptField[];
   /** The undeclared values that the cloud derived from a differing field, and that the update moves along. */
   readonly followed?: readonly Pick<Leaf, 'path' | 'desired'>[];
   /** The paths of the differing fields that no update can change, so that the resource would have to be replaced. */
@@ -143,7 +152,7 @@ export interface FieldHistory {
   readonly converges?: boolean;
   /** The run clears the fields that were removed from the playbook, as under `--prune`. */
   readonly prunes: boolean;
-  /** The step has `dropped_fields: clear`, so its next apply clears them, even if this run does not. */
+  /** The playbook has `dropped_fields: clear` or `prune: true`, so its next apply clears them, even if this run does not. */
   readonly isClearedByApply?: boolean;
   /**
    * Set if a removed field must get what a new resource would have, or stay an open edit. `cleared`: the run clears the

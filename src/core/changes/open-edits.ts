@@ -12,6 +12,8 @@ export interface OpenEdit extends UnsentEdit {
   readonly live?: Json | undefined;
   /** Of the value that stays. */
   readonly danger: DangerKind | null;
+  /** Only for a `KeptField`, which has its own ways to end. */
+  readonly way?: string;
 }
 
 /** The fields that a fact's baseline does not watch: the declared ones, and those of its open edits. */

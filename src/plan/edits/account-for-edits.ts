@@ -1,6 +1,7 @@
 // Each edit of a step is in a request, shows in the raw read, or has a row in accounts.ts. Any other is open: the step's
 // facts record it, and each plan names it until it ends.
 
+import type { KeptField } from '../../core/changes/change.ts';
 import { isModifier } from '../../core/changes/differences.ts';
 import type { InputEdit } from '../../core/changes/edits-since-apply.ts';
 import type { OpenEdit } from '../../core/changes/open-edits.ts';
@@ -19,7 +20,7 @@ import type { DecidedStep, PlannedStep, StepRun } from '../step-run.ts';
 import { type Account, accountFor } from './accounts.ts';
 import { editsIn, editsOf, isUnknownAt, overlap } from './find-edits.ts';
 import { ReadEvidence, type ReadOfStep } from './read-evidence.ts';
-import { acceptanceWarning, placedWarning, unsentWarnings } from './warnings.ts';
+import { acceptanceWarning, isToldAsOpen, placedWarning, unsentWarnings } from './warnings.ts';
 
 /**
  * The changes that send only the differing fields, and so may leave an edit out. Any other change sends the whole step,
@@ -37,7 +38,9 @@ const ENDING: readonly ChangeKind[] = ['create', 'replace', 'delete'];
 export function accountForEdits(prepared: Prepared, run: StepRun, inDoubt = valuesInDoubt(run)): void {
   const claim = claimOf(run);
   if (claim === undefined || ENDING.includes(run.change)) return;
-  if (inDoubt === undefined && !claim.memory?.unsent && jsonEquals(claim.lastDesired, run.declared)) return;
+  const kept = openKeptFields(run, claim);
+  const isUnedited = inDoubt === undefined && jsonEquals(claim.lastDesired, run.declared);
+  if (isUnedited && kept.length === 0 && !claim.memory?.unsent) return;
   const accepts = acceptsOpenEdits(prepared, run);
   const accepted = [...(accepts ? stillOpen(run, claim) : []), ...dangersOfAdoption(run, claim)];
   noteOnce(run, accepted.map(acceptanceWarning));
@@ -51,7 +54,30 @@ export function accountForEdits(prepared: Prepared, run: StepRun, inDoubt = valu
   noteOnce(run, unsentWarnings(run, told ?? []));
   const open = records ? accounts.filter(({ verdict }) => verdict === 'open') : [];
   const unchecked = stillOpen(run, claim).filter((edit) => !records || isUnknownAt(run.desired, edit));
-  setOpenEdits(run, [...open.map(({ read, edit }) => openEdit(read, run.declared, edit)), ...unchecked]);
+  const edits = [...open.map(({ read, edit }) => openEdit(read, run.declared, edit)), ...unchecked];
+  setOpenEdits(run, records && run.live ? withKept({ ...run.item, live: run.live }, run.declared, edits, kept) : edits);
+}
+
+/** A run that does not enforce the step, such as an adoption, opens no kept field, and leaves the log's open. */
+function openKeptFields({ live, history }: StepRun, claim: Owned): readonly KeptField[] {
+  if (history?.removals !== undefined) return live?.change.kept ?? [];
+  return live === null || history?.converges ? [] : recordedKeptFields(live, claim);
+}
+
+function recordedKeptFields({ change }: PresentObservation, { memory }: Owned): readonly KeptField[] {
+  return change.kept?.filter(({ path }) => memory?.unsent?.some((edit) => edit.path === path)) ?? [];
+}
+
+/** Each kept field is one open edit, in the place of any other account of it. */
+function withKept(step: ReadOfStep, declared: Json, edits: readonly OpenEdit[], kept: readonly KeptField[]) {
+  if (kept.length === 0) return edits;
+  const read = new ReadEvidence(step, objectOf(declared));
+  const ofKept = kept.flatMap(({ path, keys, actual, way }) =>
+    editsIn([{ path, keys, former: actual }], declared).map(
+      (edit): OpenEdit => ({ ...openEdit(read, declared, edit), path, sort: 'removed', way }),
+    ),
+  );
+  return [...edits.filter(({ keys }) => !kept.some((field) => jsonEquals(field.keys, keys))), ...ofKept];
 }
 
 /** Null if the step can't be compared with its resource, or with its last applied values. */
@@ -122,7 +148,8 @@ export function recordedOpenEdits({ owned, ...step }: ReadOfStep & { readonly ow
   const open = editsIn(owned.memory.unsent, owned.lastDesired, step.live.change.normalized).filter(
     (edit) => !read.shows(edit),
   );
-  return open.map((edit) => openEdit(read, owned.lastDesired, edit));
+  const edits = open.map((edit) => openEdit(read, owned.lastDesired, edit));
+  return withKept(step, owned.lastDesired, edits, recordedKeptFields(step.live, owned));
 }
 
 /** Whether the run is an `adopt` whose `--target` names this very step, and the log has an open edit of it. */
@@ -181,7 +208,8 @@ function pathOf(declared: Json, { keys }: InputEdit): string {
 function setOpenEdits(run: StepRun, edits: readonly OpenEdit[]): void {
   // The plan's step shares this list.
   const { diagnostics } = run;
-  diagnostics.splice(0, diagnostics.length, ...diagnostics.filter(({ code }) => code !== 'EDIT_OPEN'));
+  const others = diagnostics.filter((one) => one.code !== 'EDIT_OPEN' && !isToldAsOpen(one, edits));
+  diagnostics.splice(0, diagnostics.length, ...others);
   run.openEdits = edits;
   for (const edit of edits) run.note(placedWarning(run, edit));
 }

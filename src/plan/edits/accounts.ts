@@ -38,7 +38,7 @@ const ACCOUNTS: readonly (readonly [Verdict, (one: Case) => boolean])[] = [
   ['settled', ({ read, edit }) => read.shows(edit)],
   ['explained', ({ role }) => role === 'create_only' || role === 'displaced'],
 
-  ['open', ({ edit }) => edit.isRecorded],
+  ['open', (one) => one.edit.isRecorded && !isShownAsDropped(one)],
   ['open', ({ why, role, read, edit }) => (why !== null || role === 'access') && read.dangerOf(edit) !== null],
   ['open', ({ role, edit }) => role === 'access' && edit.after !== null],
   ['open', (one) => isRemovedOption(one) && namesPrunedResource(one)],
@@ -90,7 +90,7 @@ function namesPrunedResource({ prepared, run: { ownership, stack }, edit }: Case
   return names.mentionedIn(edit.before).length > 0;
 }
 
-/** Whether the plan lists the field as dropped, and keeps it. */
+/** Whether the plan lists the field as dropped, and keeps it. `Change.kept` tells whether it is open all the same. */
 function isShownAsDropped({ live: { change, warnings }, run, edit }: Case): boolean {
   const kept = change.dropped.filter(({ path }) => !change.leaves.some((leaf) => leaf.path === path));
   if (touches(edit, kept)) return edit.after === null || Array.isArray(edit.after);

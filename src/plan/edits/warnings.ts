@@ -39,8 +39,14 @@ const SORTS: Readonly<Record<OpenEdit['sort'], { readonly state: string; readonl
 /** `selection` has the words that lead `adopt` to the step. */
 export function openEditWarning(edit: OpenEdit, selection: readonly Word[]): Diagnostic {
   const detail = `${edit.path}: ${stateOf(edit)}`;
-  const hint = advice`${SORTS[edit.sort].way} To accept the resource as it is: ${infra('adopt', ...selection)}`;
+  const hint =
+    edit.way ?? advice`${SORTS[edit.sort].way} To accept the resource as it is: ${infra('adopt', ...selection)}`;
   return diagnostic('EDIT_OPEN', detail, { hint, inReport: { openEdit: edit.path } });
+}
+
+/** Whether this is the warning of a dropped field for which that of an open edit stands. */
+export function isToldAsOpen({ code, inReport }: Diagnostic, edits: readonly OpenEdit[]): boolean {
+  return code === 'FIELD_DROPPED' && edits.some(({ path }) => path === inReport?.field);
 }
 
 /** For the plan of an adoption that ends the edit. */

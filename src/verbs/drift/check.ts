@@ -22,6 +22,7 @@ import type { Resolved } from '../../ownership/identity/step-matcher.ts';
 import { originOfValue } from '../../plan/advice/declare-live-value.ts';
 import { hasLostData } from '../../plan/dangers/lost-data.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
+import { isToldAsOpen } from '../../plan/edits/warnings.ts';
 import { ignoredOf, ignoresOf } from '../../plan/ignore-entries.ts';
 import { disabledApiWarning } from '../watching/disabled-apis.ts';
 import { NO_UNDECLARED_DRIFT } from './expectation.ts';
@@ -143,6 +144,7 @@ async function checkSubject(request: CheckRequest, subject: DriftSubject, around
       ...undeclared.warnings,
       ...uncomparedSecrets(urn, desired, seen),
     ]
+      .filter((remark) => !isToldAsOpen(remark, edits))
       .map((remark) => shownRemark(remark, filter))
       .concat(edits.filter(isCounted).map((edit) => warningOf(request, subject, edit, filter))),
     omissions: [...undeclared.omitted, ...unsure, ...unreturnedValues(live), ...((await ownedLive?.omitted?.()) ?? [])]

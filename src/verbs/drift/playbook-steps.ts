@@ -6,7 +6,7 @@ import { prepareAll } from '../../plan/decide/read-without-planning.ts';
 import { entryBeforeAdoption } from '../../plan/facts/values-before-adoption.ts';
 import { isEdited } from './edited-steps.ts';
 import type { DriftRequest } from './request.ts';
-import type { DriftSubjects } from './resources-to-check.ts';
+import { clearsKeptFields, type DriftSubjects } from './resources-to-check.ts';
 
 /** All steps of the run's playbook, also those that `--target` leaves out. */
 export async function playbookSteps(
@@ -24,7 +24,7 @@ export async function playbookSteps(
   const steps = items.map(async (item) => {
     const { step, spec, declaration } = item;
     const owned = checked.get(step.address) ?? (declaration.urn === null ? null : ownership.entryOf(declaration.urn));
-    const clearsField = step.droppedFields === 'clear' && withDropped.has(step.address);
+    const clearsField = withDropped.has(step.address) && clearsKeptFields(request.playbook, step);
     const differsFrom = (entry: Owned | null) => isEdited({ access: request, ownership, sessions }, item, entry);
     const differs = clearsField || (await differsFrom(owned));
     const applied = differs === true && !clearsField ? entryBeforeAdoption(owned) : null;

@@ -105,7 +105,8 @@ export function otherStacksSentence(steps: readonly PlanStep[], verb: 'changes' 
 
 function isQuotedBy(danger: Danger, { code, severity, detail, inReport }: Diagnostic): boolean {
   if (severity === 'error' || detail === '' || 'grant' in danger) return false;
-  if (danger.kind === 'dropped-field') return code === 'FIELD_DROPPED' && inReport?.field === danger.path;
+  if (danger.kind === 'dropped-field')
+    return (code === 'FIELD_DROPPED' ? inReport?.field : inReport?.openEdit) === danger.path;
   return 'contents' in danger ? code === 'CONTENTS_GO' && danger.contents !== '' : danger.text === hintText(detail);
 }
 

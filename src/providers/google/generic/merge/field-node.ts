@@ -1,4 +1,4 @@
-import type { ElementChanges, FieldHistory } from '../../../../core/changes/change.ts';
+import type { ElementChanges, FieldHistory, KeptField } from '../../../../core/changes/change.ts';
 import type { EmptyValue, FieldMemory, SettledNull, Spelling, UnsentEdit } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/env-and-header-values.ts';
 import {
@@ -154,7 +154,7 @@ export type MergeNote =
   /** A person's value that matches the old value of the changed field `source`. It stays. */
   | { readonly kind: 'left behind'; readonly path: string; readonly source: string }
   /** A field that left the playbook. `stays` is null if the update clears it. */
-  | { readonly kind: 'dropped'; readonly path: string; readonly actual: Json; readonly stays: Stay | null }
+  | (Omit<KeptField, 'way'> & { readonly kind: 'dropped'; readonly stays: Stay | null })
   | ({ readonly kind: 'remembered' } & NonNullable<FieldMemory['dropped']>[number])
   /** The live value is kept in place of the declared one. `cause` is null under `create_only`. */
   | { readonly kind: 'yielded'; readonly node: FieldNode; readonly actual: Json; readonly cause: string | null }
