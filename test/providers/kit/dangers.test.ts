@@ -57,6 +57,50 @@ describe('an allow rule that loses its ports', () => {
   });
 });
 
+describe('a rule that loses its targets', () => {
+  const OFFICE = ['10.0.0.0/8'];
+  const vpc = (sourceRanges: string[], more: JsonObject) => ({ sourceRanges, allowed: SSH, ...more });
+  const rule = (srcIpRanges: string[], more: JsonObject) => ({
+    priority: 9,
+    action: 'allow',
+    match: { srcIpRanges, layer4Configs: [{ ipProtocol: 'tcp', ports: ['22'] }] },
+    ...more,
+  });
+  const policy = (ranges: string[], more: JsonObject) => ({ rules: [rule(ranges, more)] });
+  const kindsOf = (...words: Parameters<typeof told>) => told(...words).map((text) => text.replace(/:.*/, ''));
+
+  describe.each([
+    ['compute.firewalls', 'targetTags', vpc],
+    ['compute.firewalls', 'targetServiceAccounts', vpc],
+    ...['targetServiceAccounts', 'targetSecureTags', 'targetResources', 'targetForwardingRules'].flatMap((list) => [
+      ['compute.firewallPolicies.rules', list, rule] as const,
+      ['compute.firewallPolicies', list, policy] as const,
+    ]),
+  ])('in %s, by %s', (kind, list, form) => {
+    const denying = kind === 'compute.firewalls' ? { allowed: [], denied: SSH } : { action: 'deny' };
+
+    it.each<[string[], JsonObject, string[]]>([
+      [OFFICE, {}, ['role-gained']],
+      [ANY, {}, ['public-access']],
+      [ANY, { destinationRanges: OFFICE }, ['public-access']],
+      [ANY, { direction: 'EGRESS', destinationRanges: ANY }, ['role-gained']],
+      [OFFICE, { disabled: true }, []],
+      [OFFICE, denying, []],
+    ])('from %j with %j has the dangers %j', (ranges, more, expected) => {
+      const limited = form(ranges, { ...more, [list]: ['web', 'db'] });
+      for (const rest of [{}, { [list]: [] }, { [list]: null }])
+        expect(kindsOf(kind, limited, form(ranges, { ...more, ...rest }))).toEqual(expected);
+      expect(kindsOf(kind, form(ranges, more), limited)).not.toContain('role-gained');
+      expect(kindsOf(kind, limited, form(ranges, { ...more, [list]: ['web'] }))).not.toContain('role-gained');
+    });
+  });
+
+  it('is no danger while targets of another sort take their place', () => {
+    const [before, after] = [vpc(OFFICE, { targetTags: ['web'] }), vpc(OFFICE, { targetServiceAccounts: ['a@b.c'] })];
+    expect(told('compute.firewalls', before, after)).toEqual([]);
+  });
+});
+
 describe('an update', () => {
   it.each<[string, JsonObject, JsonObject, ...string[]]>([
     ['compute.firewalls', { sourceRanges: ANY }, { sourceRanges: ANY }],

@@ -1,12 +1,20 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { protects } from '../../../kit/dangers.ts';
+import { inEachElement, protects } from '../../../kit/dangers.ts';
 import { withOmitted } from '../../generic/model/hooks.ts';
 import { inherit } from '../../generic/model/inherit.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { rulesOfOthers } from './overrides.ts';
 import { COMPUTE_LINKS } from './resource-users.ts';
-import { DENIES, DENIES_BY_PRIORITY, LOSES_PORTS, lostDenial, OPEN_SOURCES, overridesDeny } from './traffic-rules.ts';
+import {
+  DENIES,
+  DENIES_BY_PRIORITY,
+  LOSES_PORTS,
+  LOSES_TARGETS_IN_POLICY,
+  lostDenial,
+  OPEN_SOURCES,
+  overridesDeny,
+} from './traffic-rules.ts';
 
 const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
 const CHANGE = ['compute.firewallPolicies.update'];
@@ -26,7 +34,12 @@ const policy = refine('compute.firewallPolicies', {
     guarding: { rules: RULES, packetMirroringRules: { ...RULES, weakens: () => null } },
   },
   import: { listedIn: ['organizations/*', 'folders/*'] },
-  dangers: { 'rules.action': DENIES_BY_PRIORITY },
+  dangers: {
+    'rules.action': [
+      ...DENIES_BY_PRIORITY,
+      ...LOSES_TARGETS_IN_POLICY.map((one) => inEachElement('rules', 'priority', one)),
+    ],
+  },
   deletion: {
     refused: {
       listsUsers: {
@@ -64,7 +77,7 @@ const rule = refine('compute.firewallPolicies.rules', {
   dangers: {
     'match.srcIpRanges': OPEN_SOURCES,
     'match.layer4Configs': LOSES_PORTS,
-    action: DENIES,
+    action: [...DENIES, ...LOSES_TARGETS_IN_POLICY],
     enableLogging: protects(),
   },
   permissions,

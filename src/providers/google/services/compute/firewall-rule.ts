@@ -22,7 +22,10 @@ import {
   hasNoSource,
   isOpen,
   LOSES_PORTS,
+  LOSES_TARGETS,
   lacks,
+  losesAll,
+  MACHINE_TARGETS,
   OPEN_SOURCES,
   portsIn,
   protocolName,
@@ -81,11 +84,10 @@ const NO_SOURCE = opensRule(false, (had, has) => {
   return hasNoSource(has) && !wasAsOpen && `no source, which means "0.0.0.0/0", allowed ${inlineValue(allowed)}`;
 });
 
-const LOSES_TARGETS = opensRule(
-  true,
-  (had, has) =>
-    !lacks(had, TARGETS) && lacks(has, TARGETS) && withTraffic('it opens every machine of the network', has),
-);
+const OPENS_EVERY_MACHINE = opensRule(true, (had, has) => {
+  if (losesAll(had, has, TARGETS)) return withTraffic('it opens every machine of the network', has);
+  return losesAll(had, has, MACHINE_TARGETS) && withTraffic('it opens every machine in its destinationRanges', has);
+});
 
 const MOVES_AHEAD = opensRule(
   true,
@@ -140,7 +142,7 @@ export const refinement = refine('compute.firewalls', {
   },
   dangers: {
     sourceRanges: OPEN_SOURCES,
-    allowed: [NO_SOURCE, LOSES_TARGETS, GAINS_TARGETS, LOSES_PORTS, MOVES_AHEAD],
+    allowed: [NO_SOURCE, OPENS_EVERY_MACHINE, LOSES_TARGETS, GAINS_TARGETS, LOSES_PORTS, MOVES_AHEAD],
     denied: DENIES,
     'logConfig.enable': protects(),
   },

@@ -67,8 +67,7 @@ export const LOSES_PORTS: DangerRule = {
     if (!lacks(has, ['allowed']))
       return isOpen(has) ? [] : freedTraffic(had, has).map((traffic) => `it now allows ${traffic}`);
     const [before, after] = [objectOf(had['match']), objectOf(has['match'])];
-    const isPublic = !letsNothingIn(has) && listOf(after['srcIpRanges']).some(isInternet);
-    if (has['action'] !== 'allow' || isDeny(had) || isPublic) return [];
+    if (has['action'] !== 'allow' || isDeny(had) || isOpenInPolicy(has)) return [];
     return freedTraffic(before, after).map((traffic) => `rule ${has['priority'] ?? 0} now allows ${traffic}`);
   },
 };
@@ -93,6 +92,8 @@ export function lostDenial(rule: JsonObject): string | null {
 const SOURCE_SETS = ['srcSecureTags', 'srcAddressGroups', 'srcFqdns', 'srcRegionCodes', 'srcThreatIntelligences'];
 const inMatch = (key: string) => `match.${key}`;
 
+export const MACHINE_TARGETS = ['targetTags', 'targetServiceAccounts', 'targetSecureTags'];
+
 /** A rule applies to what any list of a group names, and to everything if the group is empty. */
 const SCOPES: Readonly<Record<string, readonly string[]>> = {
   sources: [
@@ -100,10 +101,51 @@ const SCOPES: Readonly<Record<string, readonly string[]>> = {
     ...['srcIpRanges', 'config.srcIpRanges', ...SOURCE_SETS].map(inMatch),
   ],
   destinations: ['destinationRanges', ...['destIpRanges', 'destAddressGroups', 'destFqdns'].map(inMatch)],
-  machines: ['targetTags', 'targetServiceAccounts', 'targetSecureTags'],
+  machines: MACHINE_TARGETS,
   networks: ['targetResources'],
   ports: ['denied', inMatch('layer4Configs')],
 };
+
+/** A rule without any list of a group applies to each such thing. */
+const TARGET_LISTS: Readonly<Record<string, readonly string[]>> = {
+  machine: MACHINE_TARGETS,
+  network: ['targetResources'],
+  'load balancer': ['targetForwardingRules'],
+};
+
+export function losesAll(had: JsonObject, has: JsonObject, lists: readonly string[]): boolean {
+  return !lacks(had, lists) && lacks(has, lists);
+}
+
+/** The danger of a rule for which `isJudged` holds, if it loses the last of its targets of one sort. */
+function losesTargets(kind: DangerRule['kind'], isJudged: (rule: JsonObject) => boolean): DangerRule {
+  return {
+    kind,
+    needsBothSides: true,
+    isRelative: true,
+    judgesResource: true,
+    find: (_, __, ___, [had, has]) => {
+      if (isDeny(has) || has['disabled'] === true || !isJudged(has)) return [];
+      const subject = 'action' in has ? `rule ${has['priority'] ?? 0}` : 'it';
+      return Object.entries(TARGET_LISTS).flatMap(([target, lists]) =>
+        losesAll(had, has, lists) ? `${subject} loses its targets, and now applies to every ${target}` : [],
+      );
+    },
+  };
+}
+
+function isOpenInPolicy(rule: JsonObject): boolean {
+  return !letsNothingIn(rule) && listOf(valueAt(rule, 'match.srcIpRanges')).some(isInternet);
+}
+
+/** For a firewall rule that is not open to the internet. An open one has dangers of its own. */
+export const LOSES_TARGETS = losesTargets('role-gained', (rule) => !isOpen(rule));
+
+/** `goto_next` counts, because it lets traffic past the policy's later rules that deny. */
+export const LOSES_TARGETS_IN_POLICY = [
+  losesTargets('public-access', isOpenInPolicy),
+  losesTargets('role-gained', (rule) => !isOpenInPolicy(rule)),
+];
 
 /** One text for each address range, tag, or port of a protocol: `tcp:22`. */
 function scopeOf(rule: JsonObject, paths: readonly string[]): readonly string[] {

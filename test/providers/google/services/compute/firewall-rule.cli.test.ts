@@ -73,3 +73,13 @@ it.each([
   cloud.write({ steps: [rule(after)], defaults: { stack: 'prod' } });
   expect((await cloud.plan()).plan.steps[0]).toMatchObject({ change: 'update', dangers });
 });
+
+it('shows the wider access of a private rule whose targets are cleared by their removal', async () => {
+  const cloud = await openProject();
+  const office = { sourceRanges: ['10.0.0.0/8'] };
+  await applySteps(cloud, [rule({ ...office, targetTags: ['bastion'] })]);
+  cloud.write({ steps: [rule(office)], defaults: { stack: 'prod' } });
+  expect((await cloud.plan('--prune')).plan.steps[0]?.dangers).toEqual(['role-gained', 'dropped-field']);
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
+  expect(stdout.replace(/\s+/g, ' ')).toContain('it loses its targets, and now applies to every machine');
+});
