@@ -60,7 +60,6 @@ export interface Remedy {
 
 export const RELEASE: PlainEdit = { key: 'protect', value: false, isForOneStack: true, liftsProtection: true };
 export const PROTECT: PlainEdit = { key: 'protect', value: true };
-export const PROTECT_LASTING: PlainEdit = { key: 'protect', value: '"{{ omit if infra.ephemeral else true }}"' };
 export const REPLACE: PlainEdit = { key: 'replace', value: true };
 export const ALLOW_RESTART: PlainEdit = { key: 'allow_restart', value: true };
 export const NEW_NAME: PlainEdit = { under: ['input'], key: 'name', value: null, isForOneStack: true };

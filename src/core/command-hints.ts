@@ -81,7 +81,6 @@ export interface PlainEdit {
   readonly isForOneStack?: boolean;
   /** It is meant for one change, so a template on `infra.stack` may spare the other stacks. */
   readonly liftsProtection?: boolean;
-  readonly sparesEphemeral?: boolean;
 }
 
 /** Edits in a sentence, whose place the plan has yet to find. */

@@ -4,7 +4,7 @@ import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { groupBy } from '../core/graph.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { type Phrase, phrase, phraseSentence } from '../core/steps/reason-phrases.ts';
-import { playbooksIn, type Step } from '../core/steps/step.ts';
+import { isOfNoetl, playbooksIn, type Step } from '../core/steps/step.ts';
 import { displayObject, referencesIn } from '../core/values/value.ts';
 import { ownedReader, type ReadOwned } from '../ownership/already-deleted.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
@@ -141,6 +141,7 @@ async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Left
   const candidates = ownedOnes(all).map((one) => ({
     ...candidateOf(one, all, ownership),
     isListed: isListed(one.owned),
+    isOfNoetl: isOfNoetl([prepared.playbook], one.item),
   }));
   const live = await readLiveGuards(ownership, readers, sessionOf);
   const deletion: Deletion = {

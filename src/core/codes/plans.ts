@@ -45,10 +45,6 @@ export const PLANS = {
     'An edit has not reached the cloud',
     'No request has the edit, and the live resource does not show it. It blocks nothing, but each plan, apply and `drift` names it until it ends. The apply, `drift` and `--detailed-exitcode` exit with 2. See docs/reference/editing.md.',
   ),
-  UNPROTECTED_DATA: note(
-    'The new resource is not protected',
-    'The plan creates a blank or restored Yandex disk, and its step has no `protect`. Such a disk has no default protection, so `--prune` and `destroy` delete it with its data.',
-  ),
   PROTECTION_UNCHANGED: warn(
     'The protection stays as last applied',
     'An applied `protect: true` stays if you remove the line from the playbook. No edit of `protect` counts in a step that `apply` does not carry out, such as one with `dry_run`.',

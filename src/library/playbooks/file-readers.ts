@@ -41,9 +41,7 @@ export function fileReadersOf(
     otherStacks(stack, [playbook, ...modules]) {
       const edited = playbook === undefined ? playbooksOf(settingsOfStack(config, stack)) : [real(playbook)];
       const reads = (path: string) => edited.includes(path) || modules.some((module) => mayUse(textOf(path), module));
-      return besides(stack).flatMap(([name, settings]) =>
-        playbooksOf(settings).some(reads) ? { name, isEphemeral: settings.isEphemeral } : [],
-      );
+      return besides(stack).flatMap(([name, settings]) => (playbooksOf(settings).some(reads) ? name : []));
     },
     isInOwnFile(stack, variable) {
       const own = workloadsOf(settingsOfStack(config, stack)).filter((path) => !othersWorkloads(stack).includes(path));

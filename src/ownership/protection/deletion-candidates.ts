@@ -16,6 +16,8 @@ export interface Candidate {
   readonly step?: CandidateStep | undefined;
   /** A playbook of its stack lists it under `unprotect`. consent.ts decides whether that counts. */
   readonly isListed?: boolean | undefined;
+  /** The run is the prune or destroy of a NoETL playbook, and that playbook has declared the resource. */
+  readonly isOfNoetl?: boolean | undefined;
   /** For a database or table: its parent, if the stack still declares that and only the cloud's own protection is on. */
   readonly guardedParent?: Owned | undefined;
   /** The resource's owner is another stack than the step's. */

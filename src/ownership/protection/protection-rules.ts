@@ -199,8 +199,11 @@ export class ProtectionRules {
   }
 
   #protectionOf(owned: Owned, step?: Candidate['step']): Protection {
-    const { ownership, live } = this.#deletion;
-    return protectionOf(ownership, owned, { live: live?.get(ownership.keyOf(owned.urn)), step });
+    const { way, ownership, live } = this.#deletion;
+    const key = ownership.keyOf(owned.urn);
+    const candidate = this.#candidates.get(key);
+    const passesLoose = candidate !== undefined && (way === 'rollback' || candidate.isOfNoetl);
+    return protectionOf(ownership, owned, { live: live?.get(key), step, passesLoose });
   }
 
   #entriesOf(key: ResourceKey): readonly Owned[] {

@@ -61,20 +61,24 @@ export function isEndedBy(level: keyof typeof ENDED_BY, way: Way, word: Word): b
 
 type Resource = Pick<Owned, 'urn' | 'provider' | 'resourceType'> & Partial<Pick<Owned, 'lastDesired' | 'resourceId'>>;
 
-/** The live values and the step, which the log lacks. */
+/** The live values, the step and the sort of deletion, which the log lacks. */
 interface Known {
   readonly live?: Json | undefined;
   readonly step?: { readonly protect: boolean | null } | undefined;
+  /** The deletion is one that a loose protection does not stop: see the trait `hasLooseProtection`. */
+  readonly passesLoose?: boolean | undefined;
 }
 
-export function protectionOf(ownership: Ownership, resource: Resource, { live, step }: Known = {}): Protection {
+export function protectionOf(ownership: Ownership, resource: Resource, known: Known = {}): Protection {
+  const { live, step, passesLoose } = known;
+  const isExempt = passesLoose === true && ownership.hasTrait(resource, 'hasLooseProtection');
   const isWorthKeeping = ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
   return {
     guard: ownership.guardOf(resource, live),
     applied: appliedProtect(ownership, resource.urn),
     hasProtectedUrn: hasProtectedUrn(ownership, resource),
     written: step?.protect ?? null,
-    hasDefault: isWorthKeeping && !ownership.isDisposable(resource.urn),
+    hasDefault: isWorthKeeping && !isExempt && !ownership.isDisposable(resource.urn),
     family: familyOf(ownership, resource),
   };
 }

@@ -23,5 +23,5 @@ export function originOfValue(step: Step, stack: string, path: string, readers?:
 /** The other stacks that read the step, or the use of its shipped module. */
 export function otherReadersOf(step: Step, stack: string, readers?: FileReaders): readonly string[] {
   const files = StepInFile.chainOf(step).flatMap(({ file, isInShippedModule }) => (isInShippedModule ? [] : file));
-  return readers?.otherStacks(stack, files).map(({ name }) => name) ?? [];
+  return readers?.otherStacks(stack, files) ?? [];
 }

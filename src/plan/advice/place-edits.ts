@@ -179,8 +179,7 @@ function placeInChain(context: Advising, step: EditedStep, edit: PlainEdit, dept
   }
   const file = written?.file ?? step.file;
   const files = written === undefined ? [file ?? []].flat() : chain.slice(0, depth + 1).map((one) => one.file);
-  const readers = context.ports?.fileReaders?.otherStacks(stack, files) ?? [];
-  const otherStacks = readers.flatMap(({ name, isEphemeral }) => (isEphemeral && edit.sparesEphemeral ? [] : name));
+  const otherStacks = context.ports?.fileReaders?.otherStacks(stack, files) ?? [];
   const isUse = written?.isUse ?? outermostUse(address) !== null;
   const hasLoop = written?.hasLoop ?? address.endsWith(']');
   const reach = isUse && edit.under === undefined ? 'module' : hasLoop ? 'loop' : undefined;

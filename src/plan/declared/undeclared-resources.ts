@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { type Owned, wasTakenOver } from '../../core/log/fold.ts';
-import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import { isOfNoetl, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { isNameOf, isSelected, stepNameOf } from '../../ownership/identity/target-selection.ts';
@@ -80,7 +80,7 @@ export async function findUndeclared(
         step,
         playbook,
         last_desired,
-        protected: isProtected(protectionOf(ownership, owned)),
+        protected: isProtected(protectionOf(ownership, owned, { passesLoose: isOfNoetl(playbooks, owned) })),
         ...(wasTakenOver(owned) && { adopted: true as const }),
       };
       const managed_by = managers.get(owned);

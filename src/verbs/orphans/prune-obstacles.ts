@@ -1,6 +1,6 @@
 import type { PruneObstacle } from '../../core/documents/reports.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
-import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import { isOfNoetl, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { neededByOpenEdits } from '../../ownership/protection/needed-by-open-edits.ts';
 import { isProtected, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
@@ -14,7 +14,7 @@ export function pruneObstacles(ownership: Ownership, playbooks: readonly Playboo
   const declarations = new Declarations(ownership, {}).add(parts, new Map());
   const listed = new Set(parts.flatMap(({ unprotect = [] }) => unprotect.map(({ urn }) => ownership.keyOf(urn))));
   return (orphan: Owned): readonly PruneObstacle[] => {
-    const protection = protectionOf(ownership, orphan);
+    const protection = protectionOf(ownership, orphan, { passesLoose: isOfNoetl(playbooks, orphan) });
     const hasConsent = listed.has(ownership.keyOf(orphan.urn)) && takesWord(protection, 'prune', 'unprotect');
     const obstacles: PruneObstacle[] = [];
     if (declarations.skippedAuthorsOf(orphan).length > 0) obstacles.push('skipped');

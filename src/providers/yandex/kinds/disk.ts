@@ -32,8 +32,7 @@ export const disk = defineKind({
   service: 'compute',
   noun: 'disk',
   plural: 'disks',
-  // A disk has no default protection.
-  data: 'lost',
+  data: 'protected',
   roles: { read: 'auditor', prefixes: ['compute'] },
   order: { inventory: 2, import: 5, delete: 2 },
   fields: [
@@ -81,7 +80,7 @@ export const disk = defineKind({
     further: ['kms_key'],
   },
   health: { readyStatus: 'READY' },
-  traits: { deservesProtection: ({ blank, snapshot_id: snapshot }) => blank === true || Boolean(snapshot) },
+  traits: { hasLooseProtection: true, isDatabaseOrSecret: false, mayBeUsedUnseen: false },
   watching: { summary: '{size_gib} GB {type}', settings: { placement_policy: settingAt('disk_placement_policy') } },
   row,
   live: (found) => ({

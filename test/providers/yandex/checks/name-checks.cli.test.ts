@@ -50,7 +50,7 @@ test('a plan says that a disk in another folder starts empty, and that a skipped
   const { steps, diagnostics } = await cloud.json('plan playbook.yaml');
   expect(steps[0]).toMatchObject({
     dangers: ['starts-empty'],
-    diagnostics: [{ code: 'UNPROTECTED_DATA' }, { code: 'OTHER_RESOURCE' }],
+    diagnostics: [{ code: 'OTHER_RESOURCE' }],
   });
   expect(diagnostics).toContainEqual(expect.objectContaining({ code: 'SKIPPED_BUT_OWNED', severity: 'warning' }));
 });

@@ -3,6 +3,7 @@ import { VARIES } from '../../definition/field-facts.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { SAVED_COPY } from '../saved-copies.ts';
 import { copiesObjects } from '../storage/object-sources.ts';
 
 export const service = describeService('aiplatform', {
@@ -68,13 +69,13 @@ export const refinement = [
   refine('aiplatform.reasoningEngines.memories', { dangers: MEMORY_EXPIRY }),
   refine('aiplatform.reasoningEngines.sessions', { dangers: EXPIRY, loses: 'its history' }),
   refine('aiplatform.collaborativeProjects', { loses: 'its memories' }),
-  refine('aiplatform.datasets.datasetVersions', { loses: 'the data that it has saved' }),
+  refine('aiplatform.datasets.datasetVersions', SAVED_COPY),
   refine('aiplatform.exampleStores', { loses: 'its examples' }),
   refine('aiplatform.featurestores.entityTypes.features', { loses: 'its values' }),
   refine('aiplatform.notebookRuntimes', { loses: 'the files on its disks' }),
   refine('aiplatform.publishers.files', { loses: 'its content' }),
   refine('aiplatform.ragCorpora.ragFiles', { loses: 'its content' }),
-  refine('aiplatform.reasoningEngines.sandboxEnvironmentSnapshots', { loses: 'the data that it has saved' }),
+  refine('aiplatform.reasoningEngines.sandboxEnvironmentSnapshots', SAVED_COPY),
   refine('aiplatform.reasoningEngines.sandboxEnvironments', { loses: 'its files' }),
   refine('aiplatform.studies', { loses: 'its trials' }),
   refine('aiplatform.studies.trials', { loses: 'its measurements' }),

@@ -9,6 +9,7 @@ import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
+import { SAVED_COPY } from '../saved-copies.ts';
 import { copiesObjectsOnce } from '../storage/object-sources.ts';
 import { liveUsers, usersAmong } from './resource-users.ts';
 
@@ -149,5 +150,5 @@ export const refinement = [
     fields: { instances: { moved: { by: 'a managed group', onlyIn: ALWAYS } } },
   }),
   refine('compute.vpnGateways', { deletion: { refused: { users: usersAmong(['vpnTunnels']) } } }),
-  refine('compute.recoverableSnapshots', { loses: 'the data that it has saved' }),
+  refine('compute.recoverableSnapshots', SAVED_COPY),
 ];

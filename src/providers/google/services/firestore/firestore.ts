@@ -1,6 +1,7 @@
 import { NEVER } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { SAVED_COPY } from '../saved-copies.ts';
 
 export const service = describeService('firestore', {
   product: 'Firestore',
@@ -9,6 +10,6 @@ export const service = describeService('firestore', {
 });
 
 export const refinement = [
-  refine('firestore.backups', { loses: 'the data that it has saved' }),
+  refine('firestore.backups', SAVED_COPY),
   refine('firestore.databases.changeStreams', { loses: 'the changes that it retains' }),
 ];

@@ -4,6 +4,7 @@ import { expiresAfter, keepsFor, keepsWith, protects } from '../../../kit/danger
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, type IdForm, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { SAVED_COPY } from '../saved-copies.ts';
 
 const ID: IdForm = {
   pattern: /^(?!goog)[A-Za-z][\w.~+%-]{0,254}$/,
@@ -69,5 +70,5 @@ const subscription = refine('pubsub.subscriptions', {
 export const refinement = [
   topic,
   subscription,
-  refine('pubsub.snapshots', { fields: { expireTime: { outputOnly: true } }, loses: 'the messages that it retains' }),
+  refine('pubsub.snapshots', { ...SAVED_COPY, fields: { expireTime: { outputOnly: true } } }),
 ];

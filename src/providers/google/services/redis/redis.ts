@@ -6,6 +6,7 @@ import { type Completion, type ForeseenRefusal, refine, type Same } from '../../
 import { primaryFirst } from '../../generic/model/replication-order.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
+import { SAVED_COPY } from '../saved-copies.ts';
 
 export const service = describeService('redis', {
   product: 'Memorystore for Redis',
@@ -138,5 +139,5 @@ export const refinement = [
     },
   }),
   refine('redis.clusters.tokenAuthUsers', { deletion: { refused: { contents: ['authTokens'], option: 'force' } } }),
-  refine('redis.backupCollections.backups', { loses: 'the data that it has saved' }),
+  refine('redis.backupCollections.backups', SAVED_COPY),
 ];
