@@ -69,7 +69,7 @@ describe('a rule that loses its targets', () => {
   const policy = (ranges: string[], more: JsonObject) => ({ rules: [rule(ranges, more)] });
   const kindsOf = (...words: Parameters<typeof told>) => told(...words).map((text) => text.replace(/:.*/, ''));
 
-  describe.each([
+  describe.each<readonly [string, string, (ranges: string[], more: JsonObject) => JsonObject]>([
     ['compute.firewalls', 'targetTags', vpc],
     ['compute.firewalls', 'targetServiceAccounts', vpc],
     ...['targetServiceAccounts', 'targetSecureTags', 'targetResources', 'targetForwardingRules'].flatMap((list) => [
