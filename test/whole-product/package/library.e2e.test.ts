@@ -110,8 +110,9 @@ assert.deepEqual(traits(), before);
 it('exports only what it promises, and leaves the process as it was', () => {
   writeFileSync(join(project, 'program.js'), PROGRAM);
   const gateway = 'gateway.yaml';
+  mkdirSync(join(project, 'deploy'), { recursive: true });
   writeFileSync(
-    join(project, gateway),
+    join(project, 'deploy', gateway),
     readFileSync(join(ROOT, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), 'utf8'),
   );
   const ended = run(process.execPath, ['program.js', gateway], { env: { DEBUG: '*' } });
