@@ -20,7 +20,7 @@ export async function unplannedNotices({ host, command, runner }: Job): Promise<
     const notices: string[] = [];
     if (ofBootstrap.length > 0)
       notices.push(
-        `${bold}This change edits ${ofBootstrap.map(quote).join(' and ')}, which no job plans or applies.${bold} Review that edit of the pipeline's own access. An administrator must apply it: ${quote(`infra apply ${bootstrap}.yaml --prune`)}`,
+        `${bold}This change edits ${ofBootstrap.map(quote).join(' and ')}, which no job plans or applies.${bold} Review that edit of the pipeline's own access. An administrator must apply it: ${quote(`infra apply ${bootstrap}.yaml`)}`,
       );
     if (unlisted.length > 0) {
       const more = unlisted.length > MOST_NAMED ? ` and ${unlisted.length - MOST_NAMED} more` : '';

@@ -22,7 +22,7 @@ export function accessLines(
 ): readonly string[] {
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', ...wrap(title, ''), ...lines];
-  const revoke = `To revoke them, wait until their resources are pruned, delete their lines from ${ACCESS_FILE}, and run infra apply ${bootstrapFile} --prune.`;
+  const revoke = `To revoke them, wait until their resources are pruned, delete their lines from ${ACCESS_FILE}, and run infra apply ${bootstrapFile}.`;
   return [
     ...(added.length === 0
       ? ['', 'No access was added.']

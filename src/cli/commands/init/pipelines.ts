@@ -97,7 +97,7 @@ export function githubPipeline(
     values: {
       ...guard.values,
       issuerWithoutSlash: issuer.replace(/\/+$/, '') || GITHUB_ISSUER,
-      applyFlags: cloud.hasPreflight ? '--prune --preflight' : '--prune',
+      applyFlags: `${cloud.hasPreflight ? '--preflight ' : ''}--lock-timeout 30m`,
       signInVariables: [...yamlLines(cloud.variables(names)), ...guard.variables],
       installTools: cloud.tools.map((tool) => `- uses: ./.github/actions/${tool}`),
       planSignIn: signIn(PLANNER),

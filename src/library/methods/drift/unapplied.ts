@@ -59,7 +59,7 @@ function planningCall(call: Call): Call {
     ...call,
     command: 'plan',
     // A target of `drift` may name a resource that no plan has.
-    flags: { ...call.flags, prune: true, targets: [], excludes: [] },
+    flags: { ...call.flags, targets: [], excludes: [] },
     listener: SILENT_LISTENER,
     listenForInterrupts: interrupts,
     mayLackSecrets: true,

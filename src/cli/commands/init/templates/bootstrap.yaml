@@ -75,7 +75,6 @@ defaults:
   stack: __bootstrap__
   project: "{{ workload.project }}"
   reconcile: enforce
-  dropped_fields: clear
   auth: { type: gcp_adc }
 
 workflow:

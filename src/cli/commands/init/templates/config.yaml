@@ -18,7 +18,7 @@ stack: __defaultStack__
 # No stack changes another stack's resource without --take-over.
 exclusive: true
 
-# List every playbook, so that --prune keeps what the others declare.
+# List every playbook, so that a step can move between them.
 playbooks: [playbook.yaml]
 
 # The event log records what each stack owns. It is .infra/eventlog.jsonl until you share it:

@@ -18,7 +18,7 @@
       - uses: ./.github/actions/infra
         with:
           command: apply
-          args: __githubToPlan__ __applyFlags__ __applySelection__ --lock-timeout 30m --rules-from .infra-rules/infra.yaml
+          args: __githubToPlan__ __applySelection__ __applyFlags__ --rules-from .infra-rules/infra.yaml
           name: "__githubName__"
           source: ${{ env.INFRA_SOURCE }}
           __applySignIn__

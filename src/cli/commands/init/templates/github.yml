@@ -77,7 +77,7 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: plan
-          args: __githubToPlan__ --prune __planSelection__ --rules-from .infra-rules/infra.yaml
+          args: __githubToPlan__ __planSelection__ --rules-from .infra-rules/infra.yaml
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           __planSignIn__

@@ -26,4 +26,4 @@ infra-__job__:
   timeout: 3h
   script:
     __checkOutLatest__
-    - infra ci apply --name "__gitlabName__" -- __gitlabToPlan__ --prune --preflight __applySelection__ --lock-timeout 30m --rules-from .infra-rules/infra.yaml
+    - infra ci apply --name "__gitlabName__" -- __gitlabToPlan__ --preflight __applySelection__ --lock-timeout 30m --rules-from .infra-rules/infra.yaml

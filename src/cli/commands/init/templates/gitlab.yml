@@ -140,7 +140,7 @@ infra-plan:
   interruptible: true
   script:
     __checkOutBase__
-    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune __planSelection__ --rules-from .infra-rules/infra.yaml
+    - infra ci plan --name "$STACK" -- __gitlabToPlan__ __planSelection__ --rules-from .infra-rules/infra.yaml
 
 __applyJobs__
 # Only a schedule for the protected branch can sign in as the nightly jobs' service account.

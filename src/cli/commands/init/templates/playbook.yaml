@@ -14,12 +14,8 @@ workload:
 defaults:
   # It completes short names. For kinds that have a place, add region: or zone: here too.
   project: "{{ workload.project }}"
-  # enforce changes the cloud to match. report only shows the difference.
+  # enforce changes the cloud to match, and deletes what you remove here. report only shows the difference.
   reconcile: enforce
-  # A step that you remove is deleted in the cloud, so a removed member loses access. The plan shows it first.
-  prune: true
-  # A field that you remove from a step is cleared in the cloud, so reverting an edit undoes it.
-  dropped_fields: clear
   # Projects and data are protected. To let infra destroy delete those of the stack dev, apply this line first:
   # protect: "{{ false if infra.stack == 'dev' else omit }}"
   # Sign in with: gcloud auth application-default login

@@ -14,10 +14,8 @@ workload:
 defaults:
   # The zone_id of each machine, disk, subnet and address that states none.
   zone: ru-central1-a
-  # enforce changes the cloud to match. report only shows the difference.
+  # enforce changes the cloud to match, and deletes what you remove here. report only shows the difference.
   reconcile: enforce
-  # A step that you remove is deleted in the cloud, so a removed member loses access. The plan shows it first.
-  prune: true
   # The profile "default" of yc. Sign in with: yc init
   auth: { type: yc_profile }
   # infra never uses the default folder of your yc profile.
