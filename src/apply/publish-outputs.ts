@@ -30,7 +30,7 @@ export function changedNeeds({ playbook, target }: Prepared, rows: readonly Stac
   });
 }
 
-interface Run extends JoinedRun, Pick<PlanRun, 'outputs'> {
+interface Run extends JoinedRun, Pick<PlanRun, 'outputs' | 'leftovers'> {
   readonly journal: Journal;
   readonly digest: string;
   readonly moved: MovedResults;
@@ -50,14 +50,17 @@ export class Publishing {
 
   /**
    * Call it before the first request. A destroy withdraws its outputs now, so that no stack starts to build on them.
-   * Any other run records the values that it builds on, so that `destroy` can follow a kill. Throws DiagnosticError.
+   * Any other run records its leftovers, and the values that it builds on, so that `destroy` can follow a kill. Throws DiagnosticError.
    */
   async begin(): Promise<void> {
     const { prepared, outputs = [], digest } = this.#run;
     if (prepared.verb === 'destroy') return this.#publish(new Map(outputs.map((change) => [change, change])));
     const known = outputs.filter(({ unknown }) => !unknown);
     const coming = outputsRows(this.#run, this.#rows, known, digest);
-    await this.#append(needsRows(this.#run, [...this.#rows, ...coming], this.#hasSucceeded));
+    await this.#append([
+      ...this.#run.leftovers,
+      ...needsRows(this.#run, [...this.#rows, ...coming], this.#hasSucceeded),
+    ]);
   }
 
   /** Publishes the outputs whose steps have succeeded. Returns the errors for those that can't be published. */

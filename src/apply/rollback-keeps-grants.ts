@@ -54,6 +54,6 @@ export function whyGainStays(
   const lost = revoked.find(({ member }) => member === gained?.member);
   if (lost === undefined) return undefined;
   const detail = `Not undone: it replaces ${accessText(lost)}, which may be revoked already.`;
-  const hint = 'The stack still owns it. To go back, declare the old grant in its place, and apply with --prune.';
+  const hint = 'The stack still owns it. To go back, declare the old grant in its place, and apply.';
   return diagnostic('CONFLICT', detail, { address, urn: fact.urn, hint });
 }

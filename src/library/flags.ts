@@ -33,10 +33,10 @@ function oneOf<Value extends string>(syntax: string, choices: readonly Value[], 
 /** Unset unless `--prune` or `--no-prune` is given, so that the playbook's `defaults` can decide. */
 const PRUNE: Flag<boolean | undefined> = {
   syntax: '--prune',
-  help: 'also delete owned resources that the playbook no longer declares',
+  help: 'delete all owned resources that the playbook no longer declares, leftovers too',
   unset: undefined,
 };
-const NO_PRUNE = toggle('--no-prune', "don't prune, even if the playbook's defaults say prune: true");
+const NO_PRUNE = toggle('--no-prune', 'keep the resources and fields that have left the playbook');
 
 /** A command that lacks one of these says that it has no meaning there, not that it is unknown. */
 const COMMON_FLAGS = {
@@ -407,7 +407,7 @@ export const METHOD_FLAGS = {
     ...PLAYBOOK_FLAGS.filter((name) => name !== 'includeFound'),
     reworded(
       'includeFound',
-      'also adopt the resources that an apply recorded as found, so that destroy and --prune may delete them; with --target, only the named steps',
+      'also adopt the resources that an apply recorded as found, so that destroy and prunes may delete them; with --target, only the named steps',
     ),
     'preflight',
     'save',

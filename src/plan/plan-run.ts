@@ -3,6 +3,7 @@ import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { hasPendingWrite, type Plan, type PlannedBatch, type PlanVerb, summarize } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
+import type { LeftoversRow } from '../core/log/stack-rows.ts';
 import { outputsReadBy, uncheckedIn } from '../core/steps/needed-outputs.ts';
 import type { Output } from '../core/steps/step.ts';
 import { playbooksIn } from '../core/steps/step.ts';
@@ -11,6 +12,7 @@ import { placeNames } from '../ownership/place-names.ts';
 import type { PlanContext } from './context.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
 import { wayToRead } from './decide/read-resource.ts';
+import { leftoversRows } from './declared/leftovers.ts';
 import { digestInputOf } from './digest/digest-input.ts';
 import type { PlanResult } from './engine-ports.ts';
 import { orderOf } from './graph/edges.ts';
@@ -29,6 +31,8 @@ export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
   readonly excluded: readonly string[];
   /** The changes of published outputs. Undefined if no stack of the plan publishes any. */
   readonly outputs: readonly PlannedOutput[] | undefined;
+  /** The rows that the apply writes before its first request. */
+  readonly leftovers: readonly LeftoversRow[];
 }
 
 /**
@@ -93,7 +97,8 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       ...rollbackNotes(prepared, runs),
     ],
   };
-  return { plan, digestInput, sessionOf, steps: byAddress, excluded, outputs: published };
+  const leftovers = leftoversRows(context, draft.undeclared?.all ?? [], runs);
+  return { plan, digestInput, sessionOf, steps: byAddress, excluded, outputs: published, leftovers };
 }
 
 /**

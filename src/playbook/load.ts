@@ -384,7 +384,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
 function ownPruning({ prune, defaults = [] }: Pick<Playbook, 'prune' | 'defaults'>): Partial<Playbook> {
   if (prune !== undefined) return { isOwnSyntax: true };
   const enforces = defaults.some(({ reconcile }) => reconcile === 'enforce');
-  return { isOwnSyntax: true, byDefault: enforces ? 'prunes' : 'holds' };
+  return { isOwnSyntax: true, prune: enforces, byDefault: enforces ? 'prunes' : 'holds' };
 }
 
 function emptyLoopsOf({ context }: OpenPlaybook): Pick<Playbook, 'emptyLoops'> {

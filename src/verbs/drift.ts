@@ -6,6 +6,7 @@ import { contestedWarning } from '../ownership/claims.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
 import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
+import { prunesWithoutFlag } from '../plan/declared/leftovers.ts';
 import { findUndeclared, withNewStacks } from '../plan/declared/undeclared-resources.ts';
 import { logGapIn } from '../plan/deletion/incomplete-log.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
@@ -57,6 +58,10 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
       ? await playbookSteps(request, subjects, resources, sessions)
       : [],
     undeclared: undeclared.entries.filter((entry) => isOfStack(request, entry)),
+    prunesByDefault: prunesWithoutFlag(
+      { ...run, model: ownership.model, playbooks, options, errors: left.errors },
+      left.selected,
+    ),
     gaps: [...report.gaps, ...managed.gaps, ...logGaps(state)],
     diagnostics: [
       ...state.diagnostics,

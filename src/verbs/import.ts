@@ -18,6 +18,7 @@ import { MAX_STEPS } from '../playbook/steps/loops.ts';
 import { type PlaybookText, type StepText, writePlaybook } from '../playbook/syntax/write-playbook.ts';
 import { nameSteps } from './import/names.ts';
 import { onlyResource } from './import/one-resource.ts';
+import { playbookName } from './import/playbook-name.ts';
 import { sectionsOf } from './import/sections.ts';
 import { shortPlaybook } from './import/short.ts';
 import type { InventoryRequest } from './inventory.ts';
@@ -80,7 +81,10 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
     const comment = [...header(drafted.found, request, sections), ...gaps.flatMap((line) => ['', line])];
     return {
       comment: comment.map((line) => request.completeCommands?.(line) ?? hintText(line)),
-      name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
+      name: playbookName(
+        `import ${scope}`,
+        steps.map(({ input }) => input),
+      ),
       defaults: defaultsOf(request, drafted.found),
       hasShortSteps,
       sections,
@@ -151,7 +155,7 @@ const PLAN_AND_APPLY = [
   advice`  ${infra('plan', THIS_FILE)}`,
   advice`  ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`,
 ];
-const WITHOUT_ADOPT = "An apply alone manages their fields, but destroy and --prune then won't delete them.";
+const WITHOUT_ADOPT = "An apply alone manages their fields, but destroy and prunes then won't delete them.";
 
 /**
  * The header's lines with the `adopt` command. For one resource it names the step, which people paste into their own

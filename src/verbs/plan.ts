@@ -57,7 +57,9 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   ];
   const onlyRefreshes =
     !hasChanges(plan) &&
-    (plan.steps.some(({ recordsOutcome }) => recordsOutcome) || refreshesLog({ ...planning, steps }, log.stackRows));
+    (plan.steps.some(({ recordsOutcome }) => recordsOutcome) ||
+      run.leftovers.length > 0 ||
+      refreshesLog({ ...planning, steps }, log.stackRows));
   return { plan: { ...plan, diagnostics }, digestInput, ...(onlyRefreshes && { onlyRefreshes }) };
 }
 

@@ -108,7 +108,7 @@ describe.each([
     return scene;
   }
 
-  test("after a lost log, the apply's advice restores what destroy and --prune delete", async () => {
+  test("after a lost log, the apply's advice restores what destroy and prunes delete", async () => {
     const { cloud, removeGrant } = await open();
     const before = await destruction(cloud);
     loseLog(cloud);
@@ -161,7 +161,7 @@ describe.each([
       if (state === 'forgotten') await cloud.confirm(`forget ${parent}`);
       const hint = advised(await cloud.json(`adopt playbook.yaml --target ${child}`), 'FOUND_NOT_ADOPTED');
       expect(hint).toBe(`adopt playbook.yaml --include-found --target ${child}`);
-      expect((await text(cloud, hint)).match(/destroy and --prune may then delete it/g)).toHaveLength(1);
+      expect((await text(cloud, hint)).match(/destroy and prunes may then delete it/g)).toHaveLength(1);
       const logged = cloud.rows.length;
       await cloud.confirm(hint);
       expect(JSON.stringify(cloud.rows.slice(logged)).match(/"origin":"adopted"/g)).toHaveLength(1);
@@ -198,8 +198,8 @@ describe.each([
 
   test('a plan says that a found resource will stay, and an adoption that it may be deleted', async () => {
     const { cloud, parent, editParent } = await open();
-    const stays = /record as found \(destroy and --prune will leave it\)/g;
-    const goes = /record as adopted \(destroy and --prune may then delete it\)/g;
+    const stays = /record as found \(destroy and prunes will leave it\)/g;
+    const goes = /record as adopted \(destroy and prunes may then delete it\)/g;
     loseLog(cloud);
     expect((await text(cloud, `plan playbook.yaml --target ${parent}`)).match(stays)).toHaveLength(1);
     editParent();
@@ -245,11 +245,11 @@ describe.each([
     expect(deleted.map(({ address }) => address)).toEqual([child]);
   });
 
-  test('before an apply too, --include-found says that destroy and --prune may then delete', async () => {
+  test('before an apply too, --include-found says that destroy and prunes may then delete', async () => {
     const { cloud, child } = await open();
     loseLog(cloud);
     const report = await text(cloud, `adopt playbook.yaml --include-found --target ${child}`);
-    expect(report.match(/destroy and --prune may then delete it/g)).toHaveLength(1);
+    expect(report.match(/destroy and prunes may then delete it/g)).toHaveLength(1);
   });
 });
 

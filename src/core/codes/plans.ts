@@ -132,7 +132,7 @@ export const PLANS = {
   ),
   FOUND_ADOPTED: note(
     'The adoption takes over a found resource',
-    'The resource existed before its step, so `destroy` and `--prune` have left it so far. Once it is adopted, they may delete it.',
+    'The resource existed before its step, so `destroy` and prunes have left it so far. Once it is adopted, they may delete it.',
   ),
   FOUND_NOT_ADOPTED: note(
     'Found resources are not adopted',

@@ -159,11 +159,11 @@ export const REFUSALS = {
   ),
   NO_PLAYBOOK: warn(
     'No playbook covers these resources',
-    "The stack owns these resources, but infra can't find the playbook that applied them, so `--prune` does not delete them. That playbook may be in another repository that uses the same log and stack. It may also have been renamed or removed, or be missing from infra.yaml. Or it is another stack's playbook, in which one step named this `stack`.",
+    "The stack owns these resources, but infra can't find the playbook that applied them, so no prune deletes them. That playbook may be in another repository that uses the same log and stack. It may also have been renamed or removed, or be missing from infra.yaml. Or it is another stack's playbook, in which one step named this `stack`.",
   ),
   NOT_PRUNED: warn(
     'The undeclared resource is not deleted',
-    'The resource is no longer in the playbook, but `--prune` keeps it, for example because it is protected. See docs/reference/deletion.md.',
+    'The resource is no longer in the playbook, but it stays, for example because it is protected or a leftover. See docs/reference/deletion.md.',
   ),
   STAYS_PUBLIC: warn(
     'A kept resource stays public',
@@ -200,7 +200,7 @@ export const REFUSALS = {
   ),
   STEP_MOVED: warn(
     'The step has moved to another stack',
-    'The stack that owns this resource no longer declares it, and this stack does. Ownership moves to this stack once you apply the old stack with `--prune`.',
+    'The stack that owns this resource no longer declares it, and this stack does. Ownership moves to this stack once an apply of the old stack prunes it.',
   ),
   OTHER_STACK: warn(
     'Another stack owns this resource',

@@ -495,6 +495,7 @@ export interface HistoryEntry {
         readonly needed: string | null;
         readonly names: readonly string[];
       }
+    | { readonly kind: 'leftovers'; readonly stack: string; readonly playbook: string; readonly count: number }
     | { readonly kind: 'other'; readonly type: string };
   /** The log's row as JSON, with its secrets redacted. */
   readonly json: ExactJson;

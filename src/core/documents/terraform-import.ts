@@ -73,11 +73,8 @@ export interface Translation {
  */
 export type Translator = (refusals: ReadonlyMap<string, string>) => Translation;
 
-/** For the report and the playbook's comment. A part's playbook has `dropped_fields: clear`. */
-export function aboutRemoval(isPart: boolean): string {
-  const removed = isPart ? 'A step' : 'A step or field';
-  return `${removed} that you remove stays in the cloud until you apply with --prune.`;
-}
+/** For the report and the playbook's comment. */
+export const ABOUT_REMOVAL = 'After the first apply, a step or field that you remove leaves the cloud too.';
 
 /** A pseudo-reference that the importer writes into the playbook as the template `{{ text }}`. */
 export function expression(text: string): Reference {

@@ -1,4 +1,4 @@
-// The log's rows about stacks that are joined by `needs`. Each replaces the earlier row of its kind and stacks.
+// The log's rows about whole stacks. Each replaces the earlier row with the same key.
 import { type JsonObject, onceWeakly } from '../values/value.ts';
 
 export interface PublishedValues {
@@ -32,11 +32,25 @@ export interface NeedsRow extends PublishedValues {
   readonly needed: string;
 }
 
-export type StackRow = OutputsRow | NeedsRow;
+/** The resources of a playbook that its default does not prune, because an apply has left them or only reported them. */
+export interface LeftoversRow {
+  readonly type: 'stack.leftovers';
+  readonly stack: string;
+  readonly playbook: string;
+  /** Sorted. */
+  readonly urns: readonly string[];
+}
+
+export type StackRow = OutputsRow | NeedsRow | LeftoversRow;
 
 /** Rows with the same key replace each other. A stack's name has no space. */
 export function keyOfStackRow(row: StackRow): string {
+  if (row.type === 'stack.leftovers') return leftoversKey(row.stack, row.playbook);
   return row.type === 'stack.needs' ? `${row.stack} ${row.needed}` : row.stack;
+}
+
+function leftoversKey(stack: string, playbook: string): string {
+  return `${stack} leftovers of ${playbook}`;
 }
 
 const byKey = onceWeakly((rows: readonly StackRow[]) => new Map(rows.map((row) => [keyOfStackRow(row), row])));
@@ -54,4 +68,12 @@ export function publishedBy(rows: readonly StackRow[], stack: string): OutputsRo
 export function appliedWith(rows: readonly StackRow[], stack: string, needed: string): NeedsRow | undefined {
   const row = byKey(rows).get(`${stack} ${needed}`);
   return row?.type === 'stack.needs' ? row : undefined;
+}
+
+const urnsOf = onceWeakly((row: LeftoversRow): ReadonlySet<string> => new Set(row.urns));
+
+/** Undefined if no apply of the playbook has recorded its leftovers in that stack. */
+export function leftoversOf(rows: readonly StackRow[], stack: string, playbook: string) {
+  const row = byKey(rows).get(leftoversKey(stack, playbook));
+  return row?.type === 'stack.leftovers' ? urnsOf(row) : undefined;
 }

@@ -82,6 +82,7 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
     return { kind: 'intent', intent };
   }
   if (type === 'stack.outputs' || type === 'stack.needs') return { kind: 'stack', row: stackRow(type, row) };
+  if (type === 'stack.leftovers') return { kind: 'stack', row: leftoversRow(row) };
   if (type !== 'provider.outcome') return { kind: 'nothing' };
   const status = requiredWord(row, 'status', STATUSES);
   const intent_sequence = integerOf(row['intent_sequence']);
@@ -97,7 +98,14 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
   return { kind: 'outcome', outcome: typeof answer === 'string' ? { ...outcome, answer } : outcome };
 }
 
-function stackRow(type: StackRow['type'], row: LosslessObject): StackRow {
+function leftoversRow(row: LosslessObject): StackRow {
+  const urns = toJson(row['urns'] ?? null);
+  if (!Array.isArray(urns)) throw new Error('its urns are not a list');
+  const [stack, playbook] = [requiredText(row, 'stack'), requiredText(row, 'playbook')];
+  return { type: 'stack.leftovers', stack, playbook, urns: urns.map(String) };
+}
+
+function stackRow(type: 'stack.outputs' | 'stack.needs', row: LosslessObject): StackRow {
   const outputs = toJson(row['outputs'] ?? null);
   if (!isJsonObject(outputs)) throw new Error('its outputs are not a map');
   const texts = (list: Json) => listOf(list).map(String);

@@ -80,7 +80,7 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   const stack = given.includes('--stack') ? [] : flagWords(run.flags, 'stack', ...STACKS_FLAGS);
   const playbook = run.loaded && [...typedWords(run.loaded), ...stack];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
-  const isPruning = verb === 'plan' && given.some(isPlaybook) && run.loaded?.playbook.prune === true;
+  const isPruning = verb === 'plan' && prunesAnyway(run, given.some(isPlaybook));
   const words = given
     .filter((word) => !(isPruning && word === '--prune'))
     .flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
@@ -90,6 +90,15 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
     given.some(isPlaybook) || (first !== undefined && !(typeof first === 'string' && first.startsWith('-')));
   const hasOwnStacks = given.some((word) => STACK_WORDS.includes(word));
   return { verb, words: [...words, ...contextWords(run, verb, hasOperand || hasOwnStacks)] };
+}
+
+/**
+ * Whether an advised plan can do without `--prune`. Another stack is taken to have the default too. A run that was given
+ * the flag may need it for its leftovers.
+ */
+function prunesAnyway({ loaded, flags }: HintContext, isOfPlaybook: boolean): boolean {
+  const { prune, byDefault } = loaded?.playbook ?? {};
+  return byDefault === 'prunes' ? flags.prune === undefined : isOfPlaybook && prune === true;
 }
 
 const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--env', '--all'];

@@ -7,9 +7,9 @@ import { applyCommandFor, completeCommands } from './next-command.ts';
 
 type Run = Call & { readonly loaded: LoadedPlaybook };
 
-/** Whether a plan of these playbooks prunes without the flag. Null stands for a playbook that the run has not read. */
-export function prunesByDefault(playbooks: readonly (LoadedPlaybook | null)[]): boolean {
-  return playbooks.every((one) => one !== null && playbooksIn(one.playbook).every(({ prune }) => prune === true));
+/** Whether the next plan needs no `--prune` for what this run leaves. `--no-prune` makes leftovers of that. */
+export function prunesByDefault({ playbook, options }: LoadedPlaybook): boolean {
+  return playbooksIn(playbook).every(({ prune, byDefault }) => prune && !(byDefault && options.prune === false));
 }
 
 /**

@@ -16,7 +16,6 @@ import type { WaysOut } from '../../views/model/watching/drift-steps.ts';
 import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import { completeCommands } from '../hints/next-command.ts';
-import { prunesByDefault } from '../hints/prune-command.ts';
 import { fileReadersOf } from '../playbooks/file-readers.ts';
 import { publishedNeeds } from '../playbooks/needed-outputs.ts';
 import { openSource } from '../playbooks/open.ts';
@@ -178,8 +177,7 @@ async function checkStacks(given: Call) {
   if (named.length > 0 && found.resources.length === 0)
     await requireSomeLog(workspace, `nothing of stack ${named.join(', ')} can be checked`);
   const notices = [...(loaded ?? workspace.config).notices, ...opened.notices];
-  const pruning = found.undeclared.length > 0 && prunesByDefault([...each.values()]) && { prunesByDefault: true };
-  const report = { ...found, ...pruning, diagnostics: [...notices, ...found.diagnostics] };
+  const report = { ...found, diagnostics: [...notices, ...found.diagnostics] };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   const ofPlaybook = loaded ? stacksOfPlaybooks([loaded.playbook], loaded.options) : [];
   return {

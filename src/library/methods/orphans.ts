@@ -119,7 +119,7 @@ async function listOrphans(call: OpenedCall, typed: Flags, log: EventLog, state:
       owners: async () => ({ ...(await ownersOf(call, state)), catalogues, inStates: terraform?.users() ?? [] }),
       cleanUp,
       notices: call.noticesOn(log.url),
-      withCommands: (found) => withNextCommands(call, found, state.model),
+      withCommands: (found) => withNextCommands(call, found, state),
     });
     if (file === null || removal === null) return { report, removal: null };
     return { report, removal: await writeRemoval(call, { ...removal, ...authority, file, stack }) };

@@ -232,6 +232,8 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   const { kind, why } = reason;
   const { step, catalogue, declaration } = item;
   if (why.key === 'several_servers') return NAME_SERVER;
+  const pastDefault = wayPastDefault(why, context, item);
+  if (pastDefault !== undefined) return advice`${pastDefault}${afterProtection(reason, context, item)}`;
   if (mentions(why, 'user_deferred')) return AFTER_DEFERRAL;
   const rollout = endOfRollout(why);
   if (rollout !== null) return `${rollout} Then prune again.`;
@@ -246,6 +248,16 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (kind === 'found')
     return advice`To keep it unmanaged: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.${furtherGuards(reason, context, item)}`;
   return kind === 'part' ? 'It is deleted with its container, once no other resource needs that.' : undefined;
+}
+
+/** For a resource that is held only because neither a flag nor a key has asked for its prune. */
+function wayPastDefault({ key }: Phrase, { ports }: Planning, { stack, step }: PreparedStep): Hint | undefined {
+  if (key === 'leftover') return `To delete it, plan with --prune, or ${LIST_IT}.`;
+  if (key === 'not_enforcing') return 'To delete it, plan with --prune.';
+  if (key === 'broken_playbook') return 'To delete it, fix that playbook.';
+  if (key !== 'unseen_playbook') return undefined;
+  const listing = listingWords(ports.listings?.of(stack) ?? NO_LISTING, step.source.file);
+  return advice`To delete it, list every playbook of the stack: ${listing}.`;
 }
 
 function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: PreparedStep): Hint {

@@ -1,6 +1,7 @@
 // A step that moves to another stack takes its resource's claim along. One plan that prunes both stacks moves the claim
 // at once. Otherwise the old stack's prune offers the claim, and the new stack's next plan takes it.
 
+import { unlessPruning } from '../../core/advised-edits.ts';
 import { advice, infra, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -106,7 +107,7 @@ export async function awaitedOffer(context: Planning, run: DecidedStep): Promise
     deleteStep === undefined
       ? 'Apply'
       : `First remove the delete step ${deleteStep} from stack ${first.stack}, or its apply may delete the resource and its data. Then apply`;
-  const hint = advice`${lead} ${quoteArgument(first.stack)} with --prune, which offers it to this stack, and plan again. Or move it in one plan: ${both}`;
+  const hint = advice`${lead} ${quoteArgument(first.stack)}${unlessPruning(' with --prune')}, which offers it to this stack, and plan again. Or move it in one plan: ${both}`;
   return {
     hold: { reason: 'retained', why: phrase('awaits_offer', first.stack) },
     warning: diagnostic('STEP_MOVED', detail, { hint, severity: 'warning', formerStack: first.stack }),

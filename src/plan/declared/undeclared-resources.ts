@@ -10,7 +10,7 @@ import { managersOf } from '../../ownership/managed-by-other-resource.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isProtected, protectionOf } from '../../ownership/protection/protection.ts';
 import type { VerbOptions } from '../engine-ports.ts';
-import type { Prepared } from '../prepare/prepare.ts';
+import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import { declaredByListedStacks, type PruningRun } from './in-other-stacks.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from './in-own-stack.ts';
 import { type Declarations, mayBeOf, stacksOfPlaybooks } from './in-playbook.ts';
@@ -139,9 +139,16 @@ export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playb
 }
 
 /**
- * Whether this run may prune the resource. `--prune` or `--no-prune` decides; without either, `defaults.prune` of the
- * resource's playbook does.
+ * Whether this run may prune the resource. `--prune` or `--no-prune` decides; without either, the resource's playbook
+ * does.
  */
 export function isPruning(prepared: Prepared, owned: Owned): boolean {
   return prepared.options.prune ?? playbookOf(prepared, owned).prune === true;
+}
+
+/** What a plan or apply does with the resource once no step declares it. Undefined if a flag or a key decides that. */
+export function defaultFor(prepared: Prepared, owned: Owned): Playbook['byDefault'] {
+  return isConverging(prepared) && prepared.options.prune === undefined
+    ? playbookOf(prepared, owned).byDefault
+    : undefined;
 }

@@ -191,7 +191,7 @@ export function endOfUse({ ports, prepared, ownership, openIntents }: Planning, 
   }
   const refresh = author.resultsOf === undefined ? '' : ' Apply it even if the plan has no changes.';
   const plan = planOfStack(ports, author.stack);
-  return advice`${edit}: \`${plan}\`.${refresh} ${WITH_PRUNE}`;
+  return advice`${edit}: \`${plan}\`.${refresh}${playbook.byDefault === 'prunes' ? '' : ` ${WITH_PRUNE}`}`;
 }
 
 const WITH_PRUNE = 'If its step is gone, add --prune.';

@@ -16,7 +16,8 @@ import { withPins } from '../../playbook/syntax/guard.ts';
 import type { Planning } from '../context.ts';
 import { declaredByListedStacks } from '../declared/in-other-stacks.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
-import { playbookOf, type Undeclared } from '../declared/undeclared-resources.ts';
+import { heldByDefault } from '../declared/leftovers.ts';
+import { defaultFor, playbookOf, type Undeclared } from '../declared/undeclared-resources.ts';
 import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.ts';
@@ -29,7 +30,8 @@ import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.t
  */
 export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, Phrase>) {
   // Refuse to prune while another playbook does not load, because that playbook may declare any of these resources.
-  throwErrors(undeclared.errors);
+  // If nobody has asked for the prune, it is only held.
+  if (!undeclared.selected.every((owned) => defaultFor(context.prepared, owned))) throwErrors(undeclared.errors);
   const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
   const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
   for (const { owned } of doubtful) undeletable.set(owned.urn, phrase('may_be_alias'));
@@ -44,6 +46,7 @@ export async function removalsOf(context: Planning, undeclared: Undeclared, unsa
   // A destroy works without any folder.
   for (const { urn } of isConverging(context.prepared) ? listed.unbuilt : [])
     if (!undeletable.has(urn)) undeletable.set(urn, phrase('maybe_declared'));
+  for (const [urn, why] of heldByDefault(context, undeclared)) if (!undeletable.has(urn)) undeletable.set(urn, why);
   return { ownership, pruned, undeletable, moved: listed.kept, diagnostics: [...diagnostics, ...listed.diagnostics] };
 }
 

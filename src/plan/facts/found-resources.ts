@@ -37,6 +37,6 @@ export function effectOnFound(run: PlannedStep): PlanStep['found'] {
 /** The note that an adoption makes a found resource deletable. Only JSON and `-v` show it. */
 export function foundAdoptedNote(run: PlannedStep): readonly Diagnostic[] {
   if (run.change !== 'adopt' || effectOnFound(run) !== 'adopts') return [];
-  const detail = 'Once it is adopted, destroy and --prune may delete it.';
+  const detail = 'Once it is adopted, destroy and prunes may delete it.';
   return [diagnostic('FOUND_ADOPTED', detail, { inReport: { isRoutine: true } })];
 }

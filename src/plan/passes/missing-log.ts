@@ -57,7 +57,12 @@ function existsBeforeFirstRun({ item: { catalogue, spec }, urn, desired }: StepR
 function stacksInLog({ ownership: { model }, openIntents, stackRows }: Planning): ReadonlySet<string> {
   const owned = [...model.owned.values()];
   const intents = [...openIntents.values()].map(({ intent }) => intent);
-  const rows = [...owned.flatMap(claimsOn), ...model.tombstones.values(), ...intents, ...stackRows];
+  const rows = [
+    ...owned.flatMap(claimsOn),
+    ...model.tombstones.values(),
+    ...intents,
+    ...stackRows.filter(({ type }) => type !== 'stack.leftovers'),
+  ];
   return new Set([
     ...rows.map(({ stack }) => stackName(stack)),
     ...owned.flatMap(({ sharing }) => sharing?.former ?? []),

@@ -11,7 +11,7 @@ export function nameFoundResources({ context, own, diagnostics }: PlanDraft): vo
   const left = own.filter((run) => run.item.held === null && effectOnFound(run) === 'leaves');
   if (left.length === 0) return;
   const names = resourceList([...new Set(left.flatMap(({ urn }) => urn ?? []))]);
-  const detail = sentence`destroy and --prune leave the resources that an apply only found: ${names}.`;
+  const detail = sentence`destroy and prunes leave the resources that an apply only found: ${names}.`;
   const targeted = options.targets.length === 0 ? [] : left.filter(({ item }) => isTargeted(item, options));
   const meant = targeted.length > 0 || left.length > 1 ? targeted : left;
   const steps = meant.length > 0 ? meant.map(({ address }) => address) : [{ placeholder: '<step>' }];

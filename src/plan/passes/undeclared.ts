@@ -6,7 +6,7 @@ import { revise } from '../decide/set-decision.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 import { movedWithPlaybook } from '../declared/moved-between-stacks.ts';
 import { leaveTogether, releasingAll, undeclaredShares } from '../declared/shared-between-stacks.ts';
-import { findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
+import { defaultFor, findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
 import { advisePrune, isBlockedByContents, stepsFreedByPrunes } from '../deletion/pruned-contents.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenamedSteps, askAboutRenames } from '../deletion/rename-suggestions.ts';
@@ -138,6 +138,8 @@ export async function refuseKeptHolders(draft: PlanDraft): Promise<void> {
   await refuseKeptHolders(draft);
 }
 
+/** They include those that get only a held step. */
 function resourcesToPrune({ context, undeclared }: PlanDraft): readonly Owned[] {
-  return undeclared?.selected.filter((owned) => isPruning(context.prepared, owned)) ?? [];
+  const { prepared } = context;
+  return undeclared?.selected.filter((owned) => isPruning(prepared, owned) || defaultFor(prepared, owned)) ?? [];
 }

@@ -83,7 +83,7 @@ export const ROOT_KEYS = {
   ),
   unprotect: optional(
     URNS,
-    'The exact URNs of resources that a prune or `destroy` may delete although they are protected by default: `["google:storage:buckets:b/acme-uploads"]`.',
+    'The exact URNs of resources that a prune or `destroy` may delete although they are leftovers, or protected by default: `["google:storage:buckets:b/acme-uploads"]`.',
   ),
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),
   workflow: optional(WORKFLOW, 'The list of steps. Only a playbook with `outputs` may have none.'),
@@ -107,7 +107,7 @@ export const STEP_KEYS = {
   ),
   enabled: optional(
     ANYTHING,
-    'With `false`, the step declares nothing, so `--prune` deletes the resources that it made: `"{{ not infra.ephemeral }}"`.',
+    'With `false`, the step declares nothing, so the resources that it made are pruned: `"{{ not infra.ephemeral }}"`.',
   ),
   depends_on: optional(
     STEP_NAMES,
@@ -201,7 +201,7 @@ export const TOOL_KEYS = {
   ),
   dropped_fields: optional(
     choice('keep', 'clear'),
-    'For most Google kinds: with `clear`, `apply` clears a field that you remove from the step. With `keep` (the default), only `--prune` does.',
+    'With `keep`, a field that you remove from the step stays in the cloud. With `clear`, `apply` clears it even if the playbook does not prune.',
   ),
   replace_on: optional(
     TEXTS,
@@ -290,7 +290,10 @@ export function takesKey(provider: string, key: string): boolean {
 
 export const DEFAULTS_KEYS = {
   ...omit<Key>(TOOL_KEYS, ['kind', 'until', 'replace_on', ...MODIFIER_KEYS]),
-  prune: optional(FLAG, '`true` deletes the resources that the stack owns and no playbook declares any more.'),
+  prune: optional(
+    FLAG,
+    '`false` keeps the resources and fields that leave the playbook. `true` also deletes the leftovers, which the default holds.',
+  ),
 } satisfies KeyTable;
 
 /** Merging two of these would give a third that nobody wrote. */

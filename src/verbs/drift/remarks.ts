@@ -36,7 +36,7 @@ const ABOUT_STEPS: readonly string[] = [
 /** Only a note, because some tools make their tables anew every night. */
 const MADE_AGAIN = diagnostic(
   'NAMESAKE',
-  'It was deleted and made again since this stack took ownership of it, so destroy and --prune leave it alone.',
+  'It was deleted and made again since this stack took ownership of it, so destroy and prunes leave it alone.',
   { severity: 'note' },
 );
 

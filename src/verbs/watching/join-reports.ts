@@ -17,6 +17,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     stacks,
     resources: all.flatMap(({ resources }) => resources),
     undeclared: all.flatMap(({ undeclared }) => undeclared),
+    prunesByDefault: all.every(({ prunesByDefault }) => prunesByDefault),
     summary: mapMembers(first.summary, total) as DriftSummary,
     gaps: joinGaps(all.map(({ stack, gaps = [] }) => ({ gaps: gaps.map((gap) => withStackInSteps(gap, stack)) }))),
     leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),

@@ -222,7 +222,7 @@ it('a delete step and a replacement keep what nobody waives', { timeout: 600_000
 const PARTS = yandex.only(yandex.EVERYTHING, 'gateway', 'routes', 'sub', 'account', 'editor', 'logs');
 const protections = fc.array(fc.constantFrom(false, false, false, undefined, true), { minLength: 6, maxLength: 6 });
 
-it('a rollback, destroy and --prune leave the same Yandex resources', { timeout: 600_000 }, async () => {
+it('a rollback, destroy and prunes leave the same Yandex resources', { timeout: 600_000 }, async () => {
   const agree = async (protects: readonly (boolean | undefined)[]) => {
     const parts = Object.entries(PARTS).map(([name, [type, input]], at) => [
       name,

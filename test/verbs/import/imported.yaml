@@ -4,7 +4,7 @@
 # Its plan changes nothing. To record that the stack owns these resources, run:
 #   infra adopt <this file>
 # Review it, then run it again with --confirm <digest>
-# An apply alone manages their fields, but destroy and --prune then won't delete them.
+# An apply alone manages their fields, but destroy and prunes then won't delete them.
 #
 # Left out: projects pending deletion (1)
 #   acme-old-prod

@@ -106,6 +106,7 @@ const ROWS: Record<string, Shape> = {
     from_reads: z.optional(texts),
   },
   'stack.needs': { stack: text, needed: text, outputs: object, resources: z.record(text, texts) },
+  'stack.leftovers': { stack: text, playbook: text, urns: texts },
   'log.note': { note: text, detail: z.optional(json) },
 };
 const FORMAT =

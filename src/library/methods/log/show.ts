@@ -122,6 +122,8 @@ function shownItem(item: HistoryRow['entry']['item'], json: ExactJson): HistoryE
     }
     case 'stack': {
       const { row } = item;
+      if (row.type === 'stack.leftovers')
+        return { kind: 'leftovers', stack: row.stack, playbook: row.playbook, count: row.urns.length };
       const needed = row.type === 'stack.needs' ? row.needed : null;
       return { kind: 'outputs', stack: row.stack, needed, names: Object.keys(row.outputs) };
     }

@@ -6,10 +6,13 @@ import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { claimsOn, forStack, type OwnershipModel } from '../../../core/log/fold.ts';
 import { playbooksIn } from '../../../core/steps/step.ts';
+import type { LogState } from '../../../eventlog/event-log.ts';
+import { prunesWithoutFlag } from '../../../plan/declared/leftovers.ts';
+import { DEFAULT_OPTIONS } from '../../../plan/engine-ports.ts';
 import { isPattern } from '../../../playbook/config/stacks.ts';
 import { flagWords, hasSeveralStacks } from '../../flags.ts';
 import { completeCommands } from '../../hints/next-command.ts';
-import { prunesByDefault } from '../../hints/prune-command.ts';
+import { otherPlaybooksPort } from '../../run/playbook-run.ts';
 import { CLOUDS } from '../../wiring/registry.ts';
 import { stackNames } from '../../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../../workspace/workspace.ts';
@@ -18,14 +21,14 @@ import type { OpenedCall } from './open.ts';
 export async function withNextCommands(
   run: OpenedCall,
   report: OrphansReport,
-  model: OwnershipModel,
+  state: LogState,
 ): Promise<OrphansReport> {
   const { unmanaged } = report;
   return {
     ...report,
-    unmanaged: unmanaged && { ...unmanaged, importCommands: await importsOf(run, unmanaged, model) },
+    unmanaged: unmanaged && { ...unmanaged, importCommands: await importsOf(run, unmanaged, state.model) },
     commands: run.loaded
-      ? orphanCommands({ ...run, loaded: namingAll(run.loaded, run.opened) }, report, model)
+      ? orphanCommands({ ...run, loaded: namingAll(run.loaded, run.opened) }, report, state)
       : undefined,
   };
 }
@@ -64,7 +67,7 @@ function stackWords(owners: readonly string[], ofRun: readonly string[]): readon
 }
 
 /** The commands that delete the report's orphans, or stop managing one. */
-function orphanCommands(run: OpenedCall, { orphans, gaps = [] }: OrphansReport, model: OwnershipModel) {
+function orphanCommands(run: OpenedCall, { orphans, gaps = [] }: OrphansReport, { model, stackRows }: LogState) {
   const isPrunable = [...run.byStack].every(([stack, playbooks]) => {
     const names = playbooks.flatMap(({ playbook }) => playbooksIn(playbook)).map(({ name }) => name);
     const { owned } = forStack(model, stack);
@@ -72,7 +75,13 @@ function orphanCommands(run: OpenedCall, { orphans, gaps = [] }: OrphansReport, 
   });
   const isNarrowed = gaps.some(({ reason }) => reason === 'unselected_resources');
   const targets = isNarrowed ? orphans.flatMap(({ urn }) => ['--target', urn]) : [];
-  const pruning = prunesByDefault(run.opened) ? [] : ['--prune'];
+  const isPlainEnough = [...run.byStack].every(([stack, loaded]) => {
+    const { owned } = forStack(model, stack);
+    const [ports, playbooks] = [otherPlaybooksPort(run, run.loaded), loaded.map(({ playbook }) => playbook)];
+    const own = orphans.flatMap((orphan) => (orphan.stack === stack && owned.get(orphan.urn)) || []);
+    return prunesWithoutFlag({ ports, model, stackRows, playbooks, options: { ...DEFAULT_OPTIONS, stack } }, own);
+  });
+  const pruning = isPlainEnough ? [] : ['--prune'];
   const only = orphans.length === 1 ? orphans[0] : undefined;
   const stackWords = hasSeveralStacks(run.flags)
     ? ['--stack', only?.stack ?? { placeholder: 'STACK' }]

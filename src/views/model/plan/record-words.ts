@@ -14,8 +14,8 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
 };
 
 const FOUND: Readonly<Record<NonNullable<PlanStep['found']>, string | null>> = {
-  records: 'record as found (destroy and --prune will leave it)',
-  adopts: 'record as adopted (destroy and --prune may then delete it)',
+  records: 'record as found (destroy and prunes will leave it)',
+  adopts: 'record as adopted (destroy and prunes may then delete it)',
   leaves: null,
 };
 

@@ -1,6 +1,6 @@
 import { shortList } from '../../../core/diagnostics.ts';
 import { type ImportResult, partialListLines } from '../../../core/documents/inventory.ts';
-import { aboutRemoval } from '../../../core/documents/terraform-import.ts';
+import { ABOUT_REMOVAL } from '../../../core/documents/terraform-import.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { count } from '../../text.ts';
 import { endingTexts } from '../ending.ts';
@@ -60,7 +60,7 @@ function terraformNotes(steps: number, origin: TerraformOrigin): readonly string
     counts,
     ...kept.map((target) => `Terraform keeps ${target}, which is held or left out.`),
     ...unmanaged.map(({ address }) => `After the hand-over, nobody manages ${address}.`),
-    aboutRemoval(targets.length > 0),
+    ABOUT_REMOVAL,
   ];
   if (plan === null) return summary;
   return [

@@ -133,6 +133,8 @@ function historyPhrases({ item }: HistoryEntry, context: RowContext): readonly s
       const deed = item.needed === null ? `publishes ${names}` : `is applied with ${names} of stack ${item.needed}`;
       return [`stack ${item.stack} ${deed}`];
     }
+    case 'leftovers':
+      return [`playbook ${item.playbook} has ${count(item.count, 'leftover')} in stack ${item.stack}`];
     case 'other':
       return [item.type];
   }

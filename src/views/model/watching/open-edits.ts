@@ -10,8 +10,6 @@ import { briefName } from './drift-steps.ts';
 /** More hints would push the summary off the screen. They stay beside their resources. */
 const MOST_HINTS = 3;
 
-const WITHOUT_STEP = 'No step declares it any more. Put its step back, or delete it with --prune.';
-
 export interface OpenEditWords {
   /** Escaped. */
   remarksOf(item: DriftEntry): readonly Hint[];
@@ -19,7 +17,7 @@ export interface OpenEditWords {
 }
 
 export function openEditWords(
-  { resources, undeclared, editWarnings = [] }: DriftReport,
+  { resources, undeclared, editWarnings = [], prunesByDefault }: DriftReport,
   names: ResourceNames | undefined,
 ): OpenEditWords {
   const byUrn = groupBy(editWarnings, ({ urn }) => urn);
@@ -27,7 +25,9 @@ export function openEditWords(
   const stepless = new Set(undeclared.map(({ urn }) => urn));
   const hintsOf = (item: DriftEntry): readonly Hint[] =>
     warningsOf(item).length > 0 && stepless.has(item.urn)
-      ? [WITHOUT_STEP]
+      ? [
+          `No step declares it any more. Put its step back, or delete it with ${prunesByDefault ? 'an apply' : '--prune'}.`,
+        ]
       : [...new Map(warningsOf(item).flatMap(({ hint }) => (hint === null ? [] : [[hintText(hint), hint]]))).values()];
   const hints = resources.flatMap((item) => hintsOf(item).map((hint) => sentence`${briefName(item, names)}: ${hint}`));
   const isAtEnd = hints.length <= MOST_HINTS;

@@ -43,7 +43,7 @@ test('an adopted resource of a cluster is to be forgotten, and a prune names the
   expect((await cloud.report('orphans playbook.yaml')).diagnostics).toContainEqual(toForget('f26e689e-all'));
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout).toContain('infra forget');
-  expect(stdout.replaceAll('destroy and --prune will leave it', '')).not.toContain('--prune');
+  expect(stdout.replaceAll('destroy and prunes will leave it', '')).not.toContain('--prune');
   const { steps } = await cloud.report('plan playbook.yaml --prune');
   const rule = steps.find(({ address }: { address: string }) => address.endsWith('f26e689e-all'));
   expect(JSON.stringify(rule.dangers)).toContain('managed-elsewhere');
