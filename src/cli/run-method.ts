@@ -46,6 +46,7 @@ export function calling<Name extends MethodName>(
       host,
       listener: output,
       prompter,
+      isJob: invocation.watch !== undefined,
       known: invocation.watch?.night?.known,
       selection: invocation.watch?.selection,
       successOf: invocation.watch?.successOf,

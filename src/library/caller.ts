@@ -16,6 +16,8 @@ export interface Caller {
   readonly listener: Listener;
   /** A caller without a prompter is never asked anything. */
   readonly prompter?: Prompter;
+  /** The caller is a job of `infra ci`. */
+  readonly isJob?: boolean;
   /** The findings that `drift` or `orphans` has reported before. `--known` sets them too. */
   readonly known?: KnownFindings | undefined;
   /** `drift` also plans each stack. Only a nightly job asks for that. */

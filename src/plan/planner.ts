@@ -7,6 +7,7 @@ import { warnOfManagers } from './passes/managed-claims.ts';
 import { warnOfMissedVersions } from './passes/missed-versions.ts';
 import { warnOfMissingLog } from './passes/missing-log.ts';
 import { warnOfMissingPayloads } from './passes/missing-payloads.ts';
+import { refuseMixUps } from './passes/mix-ups.ts';
 import {
   awaitDeletedUsers,
   awaitUpdatedUsers,
@@ -97,6 +98,7 @@ const PASSES: readonly Pass[] = [
   removeOwnGrantsLast,
 
   // No decision and no order changes any more.
+  refuseMixUps,
   nameRemainingUsers,
   warnOfMissingLog,
   nameFoundResources,

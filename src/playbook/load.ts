@@ -1,6 +1,7 @@
 import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
 import { hideOutputs } from '../core/secrets/secret-outputs.ts';
 import type { GuessTables } from '../core/steps/action-tables.ts';
+import { printAddress } from '../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
 import type { AllowedFolder } from '../core/steps/local-files.ts';
 import type { NeededStacks } from '../core/steps/needed-outputs.ts';
@@ -388,7 +389,9 @@ function ownPruning({ prune, defaults = [] }: Pick<Playbook, 'prune' | 'defaults
 }
 
 function emptyLoopsOf({ context }: OpenPlaybook): Pick<Playbook, 'emptyLoops'> {
-  const emptyLoops = entriesOf(context).flatMap((entry) => (entry.isEmptyLoop ? entry.name : []));
+  const emptyLoops = entriesOf(context).flatMap((entry) =>
+    entry.isEmptyLoop ? printAddress(entry.addressOf([])) : [],
+  );
   return emptyLoops.length === 0 ? {} : { emptyLoops };
 }
 

@@ -44,7 +44,7 @@ export const COMMAND_LINE = {
   ),
   WORKLOAD_OF_OTHER_STACK: warn(
     "A file of variables is another stack's",
-    "infra.yaml lists the file that you gave to `--workload` only for other stacks. The flag chooses no stack, so the run gives those values to its own stack, and may replace or prune all of that stack's resources.",
+    'infra.yaml lists the file that you gave to `--workload` only for other stacks. The flag chooses no stack, so the run gives those values to its own stack. For a lasting stack, `plan` and `apply` of an `infra/v1` playbook refuse that with `MIX_UP`.',
   ),
   FILE_UNREADABLE: entry(
     'usage',

@@ -161,6 +161,11 @@ export const REFUSALS = {
     'No playbook covers these resources',
     "The stack owns these resources, but infra can't find the playbook that applied them, so no prune deletes them. That playbook may be in another repository that uses the same log and stack. It may also have been renamed or removed, or be missing from infra.yaml. Or it is another stack's playbook, in which one step named this `stack`.",
   ),
+  MIX_UP: entry(
+    'refused',
+    'The plan looks like a mix-up',
+    "The plan would delete what a wrong stack, wrong variables or a wrong playbook would: most of the playbook's resources, all of a loop's, or those of a step that now names another project or resource. Or `--workload` names another stack's file. Nothing of the plan is applied. See docs/reference/deletion.md.",
+  ),
   NOT_PRUNED: warn(
     'The undeclared resource is not deleted',
     'The resource is no longer in the playbook, but it stays, for example because it is protected or a leftover. See docs/reference/deletion.md.',

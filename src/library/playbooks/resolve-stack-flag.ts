@@ -45,7 +45,8 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   // The playbooks may say nothing of a stack that only the log knows, such as the bootstrap.
   if (given.length > 0 || (command === 'drift' && config.selected === null)) return call;
   const stack = chosenStack(call, config);
-  const listed = await withListedPlaybooks({ ...call, flags: { ...flags, stack } }, config);
+  const chosen = { ...call, flags: { ...flags, stack }, ...(flags.stack === null && { hasDefaultStack: true }) };
+  const listed = await withListedPlaybooks(chosen, config);
   if (listed.playbooks.length === 0 && command !== 'drift') {
     const retire = advice`${OF_OTHERS} If it is yours, and has left infra.yaml: ${infra('destroy', '--stack', stack, '--retired')}`;
     const unlisted = command === 'destroy' ? retire : `${OF_OTHERS} If it is yours, add it to infra.yaml.`;

@@ -41,6 +41,8 @@ export interface Call extends Caller {
   readonly deadline: AbortSignal;
   /** The playbooks are those of the stack in infra.yaml; nobody typed them. */
   readonly hasStackPlaybooks?: boolean;
+  /** `flags.stack` is the default stack of infra.yaml; nobody typed it. */
+  readonly hasDefaultStack?: boolean;
   /** The plan is only read, and never applied. So, like `drift`, it needs no secret's variable. */
   readonly mayLackSecrets?: boolean;
   /** Under `--record` and `--replay`. */

@@ -176,7 +176,7 @@ function hasLoop(prepared: Prepared, owned: Owned): boolean {
   const step = stepNameOf(owned);
   if (loopsIn(prepared).has(`${owned.stack} ${owned.playbook}/${step}`)) return true;
   const { name, emptyLoops = [] } = playbookOf(prepared, owned);
-  return name === owned.playbook && emptyLoops.some((loop) => `${step}/`.startsWith(`${loop}/`));
+  return name === owned.playbook && emptyLoops.some((loop) => `${step}/`.startsWith(`${withoutKeys(loop)}/`));
 }
 
 export function createsOfKind(planned: readonly StepRun[], { provider, resourceType }: Owned): readonly StepRun[] {

@@ -18,21 +18,21 @@ const STEPS = [
 it('shows old and new at each step that a region moves, until that is applied', async () => {
   const cloud = await openProjectWith(STEPS, at('europe-west1'));
   const moved = async () =>
-    (await cloud.plan()).plan.steps.flatMap(({ address, diagnostics }) =>
+    (await cloud.plan('--prune')).plan.steps.flatMap(({ address, diagnostics }) =>
       diagnostics.some(({ code, detail }) => code === 'OTHER_RESOURCE' && /west1.* → .*west4/.test(detail))
         ? address
         : [],
     );
   cloud.declare(STEPS, at('europe-west4'));
   expect((await moved()).sort()).toEqual(['blank', 'carts', 'copy', 'jobs']);
-  const empty = (await cloud.plan()).plan.steps.filter(({ dangers }) => dangers.includes('starts-empty'));
+  const empty = (await cloud.plan('--prune')).plan.steps.filter(({ dangers }) => dangers.includes('starts-empty'));
   expect(empty.map(({ address }) => address)).toEqual(['blank', 'carts']);
   for (const flags of [[], ['--brief']]) {
-    const { stdout } = await cloud.run(['plan', 'playbook.yaml', ...flags]);
+    const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune', ...flags]);
     for (const words of ['→', 'Starts empty', 'carts (old)']) expect(stdout).toContain(words);
     expect(stdout).not.toContain('forget carts');
   }
-  await cloud.converge();
+  await cloud.converge('--prune');
   expect(await moved()).toEqual([]);
 });
 
