@@ -110,6 +110,8 @@ export interface Change {
   readonly leaves: readonly Leaf[];
   readonly dropped: readonly DroppedField[];
   readonly kept?: readonly KeptField[];
+  /** The top-level fields, whole, with which the update clears values that have left the step. No fact has them. */
+  readonly clears?: JsonObject | undefined;
   /** The undeclared values that the cloud derived from a differing field, and that the update moves along. */
   readonly followed?: readonly Pick<Leaf, 'path' | 'desired'>[];
   /** The paths of the differing fields that no update can change, so that the resource would have to be replaced. */

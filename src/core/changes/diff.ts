@@ -32,8 +32,9 @@ export function diffFields(desired: ValueObject, actual: JsonObject, fields: Fie
   return diff;
 }
 
-/** Returns `desired` with `null` added for each field that the step no longer declares and that the update clears. */
-export function withCleared(desired: ValueObject, { diff }: Change): ValueObject {
+/** Returns `desired` with each field that the step no longer declares and that the update clears: `null`, or the value that it sends. */
+export function withCleared(desired: ValueObject, { diff, clears }: Change): ValueObject {
+  if (clears !== undefined) return { ...desired, ...clears };
   const cleared = Object.keys(diff).filter((field) => !(field in desired) && diff[field]?.desired === null);
   return cleared.length === 0 ? desired : { ...desired, ...Object.fromEntries(cleared.map((key) => [key, null])) };
 }

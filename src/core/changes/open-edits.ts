@@ -7,7 +7,7 @@ import type { DangerKind } from './dangers.ts';
 /** An open edit, with what a report says of it. */
 export interface OpenEdit extends UnsentEdit {
   /** `unreturned`: a changed value that no read shows. */
-  readonly sort: 'changed' | 'removed' | 'unreturned' | 'option' | 'removed option';
+  readonly sort: 'changed' | 'removed' | 'removed key' | 'unreturned' | 'option' | 'removed option';
   /** The live value. Undefined if there is none, or if it may be a secret. */
   readonly live?: Json | undefined;
   /** Of the value that stays. */

@@ -113,6 +113,8 @@ export interface ServiceKnobs {
   readonly grantsAreLate?: boolean;
   /** `--deletion-protection=false` has no effect. */
   readonly ignoresFalse?: boolean;
+  /** A flag with an empty value counts as left out. */
+  readonly ignoresEmpty?: boolean;
   /** `update --labels`, `--snapshot-labels` and `--tags` add to the map. */
   readonly mergesLabels?: boolean;
   /** `--acl private` keeps a bucket's grants to accounts. */

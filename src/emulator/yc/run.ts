@@ -88,6 +88,7 @@ function runCommand({ host, line, faults }: Omit<Invocation, 'stateFile'>, state
   };
   const world = new World(state, callerOf(state, host.env['YC_IAM_TOKEN'], request));
 
+  if (state.knobs.services?.ignoresEmpty) flags.dropEmpty();
   let { output, created, seconds = 0 } = command.run({ world, flags, operands, host });
   for (const fault of faults) {
     if (fault.kind === 'hide' && created !== undefined) created.hiddenReads = fault.reads;

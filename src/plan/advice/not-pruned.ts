@@ -24,7 +24,8 @@ export const NAME_SERVER = 'Delete it with a delete step that has the endpoint o
 const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`.`;
 export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
 const NOT_OURS = 'Not deleted: it existed before this stack.';
-const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
+const CLEAR_FIELD =
+  'If you have only left the field out, declare it with an empty value, such as "" or [], or clear it by hand.';
 
 /**
  * The `NOT_PRUNED` diagnostic, which says why an undeclared resource stays and what the user can do to get it deleted.

@@ -192,7 +192,9 @@ function openEdit(read: ReadEvidence | null, declared: Json, edit: InputEdit): O
   return { path: pathOf(declared, edit), keys, former: before, sort: sortOf(edit, read), live, danger };
 }
 
-function sortOf({ keys, after }: InputEdit, read: ReadEvidence | null): OpenEdit['sort'] {
+function sortOf(edit: InputEdit, read: ReadEvidence | null): OpenEdit['sort'] {
+  const { keys, after } = edit;
+  if (read?.raw.roleOf?.(edit) === 'kept key') return 'removed key';
   if (keys[0] === '@options') return after === null ? 'removed option' : 'option';
   if (after === null) return 'removed';
   return read?.isReturned(keys) === false ? 'unreturned' : 'changed';

@@ -22,6 +22,10 @@ const SORTS: Readonly<Record<OpenEdit['sort'], { readonly state: string; readonl
     state: 'The removed value stays in the cloud.',
     way: 'Declare the value that you want, or put the line back.',
   },
+  'removed key': {
+    state: 'The removed SSH key still works.',
+    way: 'Put the key back, or remove it from authorized_keys inside the machine and accept that.',
+  },
   unreturned: {
     state: 'No request has the new value, and no read shows it.',
     way: 'To send it, change the step\'s "revision". Or undo the edit.',

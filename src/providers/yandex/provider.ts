@@ -23,6 +23,7 @@ import type { CopyPlace } from './private-copy.ts';
 import { Search } from './read/find-resource.ts';
 import { openSessionWithAhead } from './read/read-ahead.ts';
 import { readsOfStep } from './read/related-folders.ts';
+import { withClears } from './read/removed-inputs.ts';
 import { summaryOf } from './step-results.ts';
 import { yandexWatcher } from './watching/watcher.ts';
 import { create } from './writes/create.ts';
@@ -108,9 +109,10 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
     },
     write: (operations, hooks) =>
       Promise.all(
-        operations.map((one) =>
-          carryOut(new YcWrite(yc, { ...one, id: one.observation?.id ?? null }, { hooks, sleep }), hooks),
-        ),
+        operations.map((one) => {
+          const sent = one.change === 'update' ? withClears(one, one.observation?.change.clears) : one;
+          return carryOut(new YcWrite(yc, { ...sent, id: one.observation?.id ?? null }, { hooks, sleep }), hooks);
+        }),
       ),
     checkSecrets: (operation, hooks) =>
       revealSecrets(new YcWrite(yc, { ...operation, id: null }, { hooks, sleep })).then(() => null, causeOf),

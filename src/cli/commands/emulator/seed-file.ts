@@ -119,6 +119,7 @@ const ycSeed = z.strictObject({
           strictGrants: flag,
           grantsAreLate: flag,
           ignoresFalse: flag,
+          ignoresEmpty: flag,
           mergesLabels: flag,
           privateKeepsGrants: flag,
           reordersGrants: flag,

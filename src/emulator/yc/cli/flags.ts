@@ -22,6 +22,10 @@ export class Flags {
     this.given.set(name, [...this.texts(name), ...values]);
   }
 
+  dropEmpty(): void {
+    for (const name of this.given.keys()) if (this.text(name) === '') this.given.delete(name);
+  }
+
   has(name: string): boolean {
     return this.given.has(name);
   }

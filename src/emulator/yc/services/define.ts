@@ -56,7 +56,7 @@ export interface Service {
   /** Checks and completes a new resource. */
   readonly created?: (call: Call, stored: Stored) => void;
   /** Checks and completes a resource after the flags of a create or an update. */
-  readonly afterSettings?: (call: Call, stored: Stored) => void;
+  readonly afterSettings?: (call: Call, stored: Stored, before: Row) => void;
   /** Refuses a create or an update. `before` is empty for a create. */
   readonly check?: (row: Row, before: Row, call: Call) => void;
   /** The members of a response that follow from its parts. */
@@ -235,7 +235,7 @@ function set(service: Service, call: Call, one: Stored, verb: 'create' | 'update
   )
     throw new RpcFailure('AlreadyExists', `${service.noun} with name ${row['name']} already exists`);
   applySettings(call, row, settingsOf(service, verb));
-  service.afterSettings?.(call, one);
+  service.afterSettings?.(call, one, before);
   service.check?.(row, before, call);
 }
 

@@ -72,10 +72,12 @@ const CLUSTER: Service = {
   },
   defaults: { 'config.resources.disk_type_id': 'network-ssd', 'config.backup_retain_period_days': '7' },
   // `pool_discard` is a wrapped boolean, so the API shows `false` too.
-  afterSettings({ flags }, { row }) {
-    if (!flags.has('connection-pool-discard')) return;
+  afterSettings({ flags }, { row }, before) {
+    const former = objectAt(objectAt(before, 'config') ?? {}, 'pooler_config')?.['pool_discard'];
+    const pool_discard = flags.has('connection-pool-discard') ? flags.bool('connection-pool-discard') : former;
+    if (pool_discard === undefined) return;
     const config = objectAt(row, 'config') ?? {};
-    const pooler_config = { ...objectAt(config, 'pooler_config'), pool_discard: flags.bool('connection-pool-discard') };
+    const pooler_config = { ...objectAt(config, 'pooler_config'), pool_discard };
     row['config'] = { ...config, pooler_config };
   },
   check(row, before, { flags }) {

@@ -15,8 +15,9 @@ import {
   rowOf,
 } from '../../kit/explain-kind.ts';
 import { ACTIONS, ALL_KINDS, kindName } from '../actions.ts';
-import { changeText, fieldKey, inputsOf, withArticle } from '../define-kind.ts';
+import { changeText, fieldKey, ifRemoved, inputsOf, withArticle } from '../define-kind.ts';
 import { CHANGES } from '../inputs/change-modes.ts';
+import { OBSTACLES } from '../inputs/if-removed.ts';
 import type { Field, KindDefinition } from '../kind-types.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
 import { NOTES } from './notes.ts';
@@ -68,7 +69,13 @@ function rowsOf(field: Field, definition: KindDefinition): Explanation['fields']
   const effects = effectTraits(definition.effects ?? [], fieldKey(field));
   const pair = definition.input.together?.find((keys) => keys.includes(input.key)) ?? [];
   const partner = pair.filter((key) => key !== input.key).map((key) => `needs ${key}`);
-  const traits = [...partner, ...(secret === undefined ? [] : ['secret']), changeText(field, definition), ...effects];
+  const traits = [
+    ...partner,
+    ...(secret === undefined ? [] : ['secret']),
+    changeText(field, definition),
+    ...effects,
+    ...removalTraits(field),
+  ];
   if (needs === undefined) return [rowOf(input, traits)];
   const step = `names the step of ${withArticle(needs.kind)}`;
   if (needs.byId === undefined) return [rowOf(input, [step, ...traits])];
@@ -78,6 +85,15 @@ function rowsOf(field: Field, definition: KindDefinition): Explanation['fields']
     rowOf(input, [...either, step, ...traits]),
     rowOf(needs.byId, [`the id of ${withArticle(needs.kind)}, instead of ${input.key}`]),
   ];
+}
+
+function removalTraits(field: Field): readonly string[] {
+  const { way, fresh, why } = ifRemoved(field);
+  if (field.ifRemoved === undefined || way === 'warns') return [];
+  if (way === 'open') return [`if removed, the edit stays open: ${OBSTACLES[why ?? 'unsendable']}`];
+  const isPlain = typeof fresh !== 'function' && typeof fresh !== 'object' && fresh !== '';
+  const unless = why === undefined ? '' : `, unless ${OBSTACLES[why]}`;
+  return [`if removed, it ${isPlain ? `becomes ${fresh}` : 'goes back to its default'}${unless}`];
 }
 
 /** A change that needs only `allow_restart` is made in place. */

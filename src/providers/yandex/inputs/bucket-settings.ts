@@ -30,6 +30,7 @@ import { properties, propertyRule, repeated } from '../yc/flag-values.ts';
 import { POLICY_DANGERS, rulesOfPolicy } from './bucket-policy.ts';
 import { setField, sorted } from './fields.ts';
 import { domainRule } from './formats.ts';
+import { clearedTo, staysOpen } from './if-removed.ts';
 
 const UPPER_CASE = { normalize: (text: string) => text.toUpperCase() };
 const DAYS = { required: true, min: 1, max: 36_500 };
@@ -122,7 +123,13 @@ function setting(input: InputField, flagsOf: (value: Json) => Words): Field {
     const value = changed[input.key] ?? {};
     return Object.keys(value).length === 0 ? [`--remove-${input.key.replaceAll('_', '-')}`] : flagsOf(value);
   };
-  return { input, change: 'in place', isSetAfterCreate: true, updateFlag };
+  return {
+    input,
+    change: 'in place',
+    isSetAfterCreate: true,
+    updateFlag,
+    ifRemoved: clearedTo(input.item === undefined ? {} : []),
+  };
 }
 
 export const BUCKET_SETTINGS: readonly Field[] = [
@@ -140,6 +147,7 @@ export const BUCKET_SETTINGS: readonly Field[] = [
     ...setting(mapField('policy', readPolicy), (policy) => ['--policy', canonicalJson(policy)]),
     // `Statement: []` would deny all access.
     isAcceptedByRemoval: (live) => rulesOfPolicy(live).length === 0,
+    ifRemoved: staysOpen('unsendable', {}),
   },
 ];
 

@@ -17,6 +17,7 @@ import {
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Field, LocalFile, Words } from '../kind-types.ts';
 import { idRule, pathRule, versionRule } from './formats.ts';
+import { clearedTo, staysOpen, WARNS } from './if-removed.ts';
 
 /** A boolean that `yc` takes as a switch. `off` turns it off again. */
 export function switchField(key: string, flag: string, off = `${flag}=false`): Field {
@@ -25,16 +26,20 @@ export function switchField(key: string, flag: string, off = `${flag}=false`): F
     change: 'in place',
     flag: (isOn) => (isOn === 'true' ? [flag] : []),
     updateFlag: (isOn) => [isOn === 'true' ? flag : off],
+    ifRemoved: clearedTo(false),
   };
 }
 
-export const DELETION_PROTECTION = switchField('deletion_protection', '--deletion-protection');
+function protection(off?: string): Field {
+  return {
+    ...switchField('deletion_protection', '--deletion-protection', off),
+    ifRemoved: staysOpen('protection', false),
+  };
+}
+
+export const DELETION_PROTECTION = protection();
 /** For the kinds that have a flag of their own to turn it off. */
-export const NEGATABLE_PROTECTION = switchField(
-  'deletion_protection',
-  '--deletion-protection',
-  '--no-deletion-protection',
-);
+export const NEGATABLE_PROTECTION = protection('--no-deletion-protection');
 
 export const KUBERNETES_VERSION: Field = {
   input: textField('version', { rule: versionRule }),
@@ -44,6 +49,7 @@ export const KUBERNETES_VERSION: Field = {
     versionRule(String(desired)) === null && String(desired).localeCompare(String(actual), 'en', { numeric: true }) < 0
       ? `can't go back from ${actual}, to which the cloud may have upgraded it: raise it, or leave it out`
       : null,
+  ifRemoved: staysOpen('unknown'),
 };
 
 export function gibField(
@@ -69,7 +75,11 @@ export function fileFlag({ input, file }: Field): Words {
 export const ANSWER_FILE = ['--output', PLACEHOLDERS.answerFile] as const;
 
 /** `revision` beside `input`: a new value sends a secret again, or makes a new one. */
-export const REVISION: Field = { input: textField('revision', { isStatic: true }), change: 'unreadable' };
+export const REVISION: Field = {
+  input: textField('revision', { isStatic: true }),
+  change: 'unreadable',
+  ifRemoved: WARNS,
+};
 
 /** A list whose order means nothing. */
 export function setField(item: InputField, bounds: Parameters<typeof listField>[1], noun = 'entry'): InputField {

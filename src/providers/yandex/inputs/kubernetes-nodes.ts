@@ -22,6 +22,7 @@ import { freeText, listOf, word } from '../yc/response-schemas.ts';
 import type { Update } from './change-modes.ts';
 import { objectsAt, setField, sorted } from './fields.ts';
 import { bareSshKey, matches, quoted, sshKeyRule, sshLoginOf, usernameRule } from './formats.ts';
+import { clearedTo, staysOpen } from './if-removed.ts';
 import { settingAt } from './watched-settings.ts';
 
 const NAME = '[a-zA-Z0-9](?:[\\w.-]{0,61}[a-zA-Z0-9])?';
@@ -83,10 +84,16 @@ const FIELDS: readonly Field[] = [
     change: 'in place',
     flag: (_, desired) => labelFlag('--node-labels', Object.entries(mapAt(desired, 'node_labels'))),
     updateFlag: () => [],
+    ifRemoved: clearedTo({}),
   },
-  { ...listInput('node_taints', taintRule, 'in place'), updateFlag: '--node-taints' },
+  { ...listInput('node_taints', taintRule, 'in place'), updateFlag: '--node-taints', ifRemoved: clearedTo([]) },
   listInput('allowed_unsafe_sysctls', sysctlRule, 'replace'),
-  { input: textField('node_name', { rule: nodeNameRule }), change: 'in place', flag: '--node-name' },
+  {
+    input: textField('node_name', { rule: nodeNameRule }),
+    change: 'in place',
+    flag: '--node-name',
+    ifRemoved: staysOpen('unsendable', ''),
+  },
   {
     input: choiceField('network_acceleration_type', ['standard', 'software-accelerated'], {
       normalize: (type) => type.toLowerCase().replace('_', '-'),
@@ -94,13 +101,15 @@ const FIELDS: readonly Field[] = [
     change: 'in place',
     usual: 'standard',
     flag: '--network-acceleration-type',
+    ifRemoved: clearedTo('standard'),
   },
-  { input: textField('ssh_username', { rule: usernameRule }), change: 'in place' },
+  { input: textField('ssh_username', { rule: usernameRule }), change: 'in place', ifRemoved: staysOpen('login', '') },
   {
     input: textField('ssh_public_key', { rule: sshKeyRule, normalize: (key) => bareSshKey(key) ?? key }),
     change: 'in place',
     flag: (_, desired) => keyFlags(desired),
     updateFlag: () => [],
+    ifRemoved: staysOpen('login', ''),
   },
 ];
 

@@ -19,6 +19,7 @@ import { properties } from '../yc/flag-values.ts';
 import { bool, int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { objectsAt } from './fields.ts';
 import { quoted } from './formats.ts';
+import { clearedTo } from './if-removed.ts';
 import {
   DESTINATIONS,
   destinationRow,
@@ -89,6 +90,7 @@ export function maintenancePolicy(...switches: readonly string[]): Field {
       const flags = switches.map((key) => `--${key.replace('_', '-')}${policy[key] === true ? '' : '=false'}`);
       return [...flags, ...windowFlags(objectsAt(policy, 'maintenance_window'))];
     },
+    ifRemoved: clearedTo(usual),
   };
 }
 
@@ -151,6 +153,7 @@ export const DEPLOY_POLICY: Field = {
     const { max_expansion: expansion, max_unavailable: unavailable } = mapAt(values, 'deploy_policy');
     return ['--max-expansion', String(expansion), '--max-unavailable', String(unavailable)];
   },
+  ifRemoved: clearedTo(USUAL_DEPLOY),
 };
 
 export const deployPolicyRow = z.object({ max_expansion: zero, max_unavailable: zero });
@@ -161,6 +164,7 @@ export const CONTAINER_RUNTIME: Field = {
   onlyIfSet: true,
   usual: 'containerd',
   flag: '--container-runtime',
+  ifRemoved: clearedTo('containerd'),
 };
 
 const LOGS = ['audit_enabled', 'cluster_autoscaler_enabled', 'events_enabled', 'kube_apiserver_enabled'] as const;
@@ -196,6 +200,7 @@ export const MASTER_LOGGING: Field = {
   asDeclared: withOwnFolder,
   flag: (_, desired) => loggingFlags(desired),
   updateFlag: (_, changed, { folderId }) => loggingFlags(changed, folderId),
+  ifRemoved: clearedTo(NO_LOGGING, { why: 'protection', isRisky: (live) => objectOf(live)['audit_enabled'] === true }),
 };
 
 export const masterLoggingRow = z.object({

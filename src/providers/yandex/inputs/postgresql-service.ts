@@ -1,5 +1,6 @@
 // The inputs for what the cloud does around a PostgreSQL cluster: access for its services, backups, maintenance,
 // diagnostics and pooling.
+
 import * as z from 'zod/mini';
 import { type JsonObject, mapAt, objectOf } from '../../../core/values/value.ts';
 import { accepted, booleanField, choiceField, numberField, objectField, rejected } from '../../kit/inputs.ts';
@@ -8,6 +9,7 @@ import type { Field } from '../kind-types.ts';
 import { properties } from '../yc/flag-values.ts';
 import { bool, int, word } from '../yc/response-schemas.ts';
 import { switchField } from './fields.ts';
+import { clearedTo, staysOpen } from './if-removed.ts';
 import { clockField, clockRow, clockText } from './times.ts';
 
 /** The services that may connect, by their inputs, each with its name in the API. */
@@ -51,6 +53,7 @@ const FIELDS: readonly Field[] = [
     input: clockField('backup_window_start'),
     change: 'in place',
     flag: (time) => ['--backup-window-start', `${time}:00`],
+    ifRemoved: clearedTo('22:00'),
   },
   {
     input: MAINTENANCE_WINDOW,
@@ -59,6 +62,7 @@ const FIELDS: readonly Field[] = [
       const { day, hour } = mapAt(values, 'maintenance_window');
       return ['--maintenance-window', properties({ type: day === undefined ? 'anytime' : 'weekly', day, hour })];
     },
+    ifRemoved: clearedTo({}),
   },
   {
     input: DIAGNOSTICS,
@@ -70,6 +74,7 @@ const FIELDS: readonly Field[] = [
       const named = given.map(([key, value]) => [key.replaceAll('_', '-'), value]);
       return ['--performance-diagnostics', properties(Object.fromEntries(named))];
     },
+    ifRemoved: clearedTo({ ...NO_DIAGNOSTICS, sessions_sampling_interval: 60, statements_sampling_interval: 600 }),
   },
   {
     input: choiceField('pooling_mode', ['SESSION', 'TRANSACTION', 'STATEMENT'], {
@@ -79,6 +84,7 @@ const FIELDS: readonly Field[] = [
     usual: 'SESSION',
     isSetAfterCreate: true,
     updateFlag: '--connection-pooling-mode',
+    ifRemoved: clearedTo('SESSION'),
   },
   {
     input: booleanField('pool_discard'),
@@ -86,6 +92,7 @@ const FIELDS: readonly Field[] = [
     change: 'in place',
     isSetAfterCreate: true,
     updateFlag: (isOn) => [`--connection-pool-discard=${isOn}`],
+    ifRemoved: staysOpen('unsendable', ''),
   },
 ];
 

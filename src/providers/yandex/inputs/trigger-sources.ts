@@ -1,4 +1,5 @@
 // The inputs that say when a trigger fires, and the rule that `yc` shows for each type.
+
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
@@ -10,6 +11,7 @@ import { int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { cronRule } from './cron.ts';
 import { setField, sorted } from './fields.ts';
 import { domainRule, matches, withoutSecrets } from './formats.ts';
+import { clearedTo, staysOpen } from './if-removed.ts';
 import { levelField } from './log-options.ts';
 import { longName } from './names.ts';
 
@@ -43,13 +45,13 @@ function setting(input: InputField, flag = input.key.replaceAll('_', '-'), spell
 }
 
 /** An empty string removes it. */
-function optionalText(key: string, maxLength: number): InputField {
+function optionalText(key: string, maxLength: number): Field {
   const rule = withoutSecrets(`"${key}"`, READ_IT, (text) =>
     text.length <= maxLength && !text.includes('\0')
       ? null
       : `"${key}" has at most ${maxLength} characters, and no NUL.`,
   );
-  return { ...textField(key, { rule }), mayBeEmpty: true };
+  return { ...setting({ ...textField(key, { rule }), mayBeEmpty: true }), ifRemoved: clearedTo('') };
 }
 
 const filter = (item: InputField) => setField(item, { min: 1, max: 100 });
@@ -68,20 +70,27 @@ const logSourceRule = matches(
 
 const READ_IT = 'Let the function or container read the secret from Lockbox.';
 
-export const SOURCE_FIELDS: readonly Field[] = [
-  setting(textField('cron_expression', { rule: cronRule })),
-  { ...setting(optionalText('payload', 4096)), mayHoldSecrets: true, secretHint: READ_IT },
-  setting(textField('bucket_id', { rule: domainRule })),
-  setting(filter(choiceField('events', ['create-object', 'update-object', 'delete-object']))),
-  setting(optionalText('prefix', 1024)),
-  setting(optionalText('suffix', 1024)),
-  setting(textField('queue_id', { rule: queueRule }), 'queue'),
+const LOG_FILTERS = [
   setting(setField(levelField('levels'), { min: 1, max: 10 }), 'log-levels', (levels) => levels.toLowerCase()),
   setting(filter(textField('resource_types', { rule: logSourceRule }))),
   setting(filter(textField('resource_ids', { rule: logSourceRule }))),
   setting(filter(textField('stream_names', { rule: longName }))),
-  setting(numberField('batch_size', { min: 1, max: 1000 })),
-  setting(numberField('batch_cutoff_seconds', { min: 0, max: 60 }), 'batch-cutoff', (cutoff) => `${cutoff}s`),
+];
+
+export const SOURCE_FIELDS: readonly Field[] = [
+  setting(textField('cron_expression', { rule: cronRule })),
+  { ...optionalText('payload', 4096), mayHoldSecrets: true, secretHint: READ_IT },
+  setting(textField('bucket_id', { rule: domainRule })),
+  setting(filter(choiceField('events', ['create-object', 'update-object', 'delete-object']))),
+  optionalText('prefix', 1024),
+  optionalText('suffix', 1024),
+  setting(textField('queue_id', { rule: queueRule }), 'queue'),
+  ...LOG_FILTERS.map((field) => ({ ...field, ifRemoved: staysOpen('unsendable', []) })),
+  { ...setting(numberField('batch_size', { min: 1, max: 1000 })), ifRemoved: clearedTo(1) },
+  {
+    ...setting(numberField('batch_cutoff_seconds', { min: 0, max: 60 }), 'batch-cutoff', (cutoff) => `${cutoff}s`),
+    ifRemoved: clearedTo(({ type }) => (type === 'message_queue' ? 10 : 1)),
+  },
 ];
 
 /** `given` has the desired keys of the step, each with the input that sets it. */

@@ -5,6 +5,7 @@ import { booleanField, textField } from '../../kit/inputs.ts';
 import { DESCRIPTION, defineKind } from '../define-kind.ts';
 import { setField, sorted } from '../inputs/fields.ts';
 import { lineRule, matches } from '../inputs/formats.ts';
+import { staysOpen } from '../inputs/if-removed.ts';
 import { listArgument } from '../yc/flag-values.ts';
 import { base, listOf } from '../yc/response-schemas.ts';
 
@@ -47,6 +48,7 @@ export const federation = defineKind({
       change: 'in place',
       flag: (isOff) => (isOff === 'true' ? ['--disabled'] : []),
       updateFlag: (isOff) => [isOff === 'true' ? '--disable' : '--enable'],
+      ifRemoved: staysOpen('access', false),
     },
   ],
   uses: { only: [] },

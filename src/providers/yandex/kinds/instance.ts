@@ -19,6 +19,7 @@ import { added, DESCRIPTION, defineKind, dependency, idList, liveReferences, ref
 import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { itemNaming, objectsAt, setField, sorted, switchField, without } from '../inputs/fields.ts';
 import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
+import { clearedTo, staysOpen } from '../inputs/if-removed.ts';
 import { publicFamilyOf } from '../inputs/images.ts';
 import {
   COMPOSE_FLAG,
@@ -28,6 +29,7 @@ import {
   optionFlags,
   optionUpdateFlags,
   switchItems,
+  USUAL_METADATA_OPTIONS,
   WATCHED_SETTINGS,
   withoutUsualOptions,
 } from '../inputs/machine-settings.ts';
@@ -161,12 +163,14 @@ export const instance = defineKind({
       candidates: [...new Set(['standard-v3', ...MACHINE_PLATFORM_IDS])],
       change: 'restart',
       flag: '--platform',
+      ifRemoved: staysOpen('unknown'),
     },
     {
       input: numberField('core_fraction', { min: 5, max: 100 }),
       candidates: [100, 50, 20, 5],
       change: 'restart',
       flag: '--core-fraction',
+      ifRemoved: clearedTo(100),
     },
     { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'restart', flag: '--cores' },
     {
@@ -179,9 +183,10 @@ export const instance = defineKind({
       flag: (diskId) => ['--use-boot-disk', properties({ 'disk-id': diskId, 'auto-delete': false })],
     },
     reference('subnet', subnet, 'stop', { required: true }),
-    reference('security_group', securityGroup, 'in place'),
-    added(idList('security_group', 'in place', 0)),
-    dependency('address', address, 'public address', { required: false }),
+    { ...reference('security_group', securityGroup, 'in place'), ifRemoved: staysOpen('access', '') },
+    added({ ...idList('security_group', 'in place', 0), ifRemoved: staysOpen('access', []) }),
+    // Under `nat: true`, no update swaps a reserved address for a dynamic one.
+    { ...dependency('address', address, 'public address', { required: false }), ifRemoved: staysOpen('unsendable') },
     { input: booleanField('nat'), change: 'public address', onlyIfSet: true },
     { input: textField('ssh_username', { rule: usernameRule }), change: 'create only' },
     { input: textField('ssh_public_key', SSH_KEY), change: 'create only' },
@@ -193,7 +198,10 @@ export const instance = defineKind({
       pinsFile: true,
     },
     added(DESCRIPTION),
-    added(reference('service_account', serviceAccount, 'in place', { flag: '--service-account-id' })),
+    added({
+      ...reference('service_account', serviceAccount, 'in place', { flag: '--service-account-id' }),
+      ifRemoved: clearedTo(''),
+    }),
     added({ ...switchField('preemptible', '--preemptible'), change: 'restart' }),
     added({ input: textField('ipv4_address', { rule: ipv4Rule }), change: 'interface' }),
     added({
@@ -205,22 +213,31 @@ export const instance = defineKind({
           properties({ 'disk-id': one['disk_id'], 'device-name': one['device_name'], 'auto-delete': false }),
         ),
       updateFlag: () => [],
+      ifRemoved: staysOpen('data', []),
     }),
-    added({ input: numberField('gpus', { min: 0, max: 8 }), change: 'restart', flag: '--gpus', usual: 0 }),
-    added({ input: booleanField('os_login'), change: 'in place' }),
-    added({ input: booleanField('serial_port'), change: 'in place' }),
+    added({
+      input: numberField('gpus', { min: 0, max: 8 }),
+      change: 'restart',
+      flag: '--gpus',
+      usual: 0,
+      ifRemoved: staysOpen('limit', 0),
+    }),
+    added({ input: booleanField('os_login'), change: 'in place', ifRemoved: staysOpen('protection', false) }),
+    added({ input: booleanField('serial_port'), change: 'in place', ifRemoved: clearedTo(false) }),
     added({
       input: metadataOptionsField,
       change: 'in place',
       comparesDeclaredKeys: true,
       flag: (_, desired) => optionFlags(objectOf(desired['metadata_options'])),
       updateFlag: (_, _changed, { desired, otherSettings }) => optionUpdateFlags(desired, otherSettings),
+      ifRemoved: clearedTo(liveOptions(USUAL_METADATA_OPTIONS), { why: 'access', isRisky: (_, isOn) => isOn === true }),
     }),
     { input: textField('docker_compose_file', { isStatic: true, rule: pathRule }), change: null },
     added({
       input: textField('docker_compose_sha256', { isStatic: true, rule: digestRule }),
       change: 'in place',
       pinsFile: true,
+      ifRemoved: staysOpen('data', ''),
     }),
     added({ input: asStatic(variablesField), change: 'in files', secretHint: PASS_SECRET_ID }),
     { input: asStatic(booleanField('allow_restart')), change: null },

@@ -4,6 +4,7 @@ import { protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { defineKind, descriptionUpTo, protectionObstacle } from '../define-kind.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
+import { staysOpen } from '../inputs/if-removed.ts';
 import { freeName } from '../inputs/names.ts';
 import type { Words } from '../kind-types.ts';
 import { base, bool, seconds, statusOf, word } from '../yc/response-schemas.ts';
@@ -26,11 +27,13 @@ export const kmsKey = defineKind({
       input: choiceField('default_algorithm', ['aes-128', 'aes-192', 'aes-256', 'aes-256-hsm', 'gost-r-3412-2015-k']),
       change: 'in place',
       flag: '--default-algorithm',
+      ifRemoved: staysOpen('protection', 'aes-128'),
     },
     {
       input: numberField('rotation_period_hours', { min: 24, max: 87_600 }),
       change: 'in place',
       flag: (hours) => [ROTATION, `${hours}h`],
+      ifRemoved: staysOpen('protection', ''),
     },
     NEGATABLE_PROTECTION,
   ],

@@ -22,6 +22,7 @@ import { DESCRIPTION, defineKind, reference } from '../define-kind.ts';
 import type { PlannedUpdate, UpdatedStep } from '../inputs/change-modes.ts';
 import { gibField, KUBERNETES_VERSION, sorted, switchField } from '../inputs/fields.ts';
 import { quoted, zoneRule } from '../inputs/formats.ts';
+import { clearedTo, staysOpen } from '../inputs/if-removed.ts';
 import {
   CONTAINER_RUNTIME,
   DEPLOY_POLICY,
@@ -194,22 +195,39 @@ export const kubernetesNodeGroup = defineKind({
     {
       ...reference('security_group', securityGroup, 'in place'),
       updateFlag: (_id, _changed, step) => newInterface(step),
+      ifRemoved: staysOpen('access', ''),
     },
     {
       input: booleanField('nat'),
       change: 'in place',
       updateFlag: (_, changed, step) => ('security_group_id' in changed ? [] : newInterface(step)),
+      ifRemoved: clearedTo(false),
     },
-    { input: choiceField('platform_id', PLATFORM_IDS), knownIds: PLATFORM_IDS, change: 'in place', flag: '--platform' },
+    {
+      input: choiceField('platform_id', PLATFORM_IDS),
+      knownIds: PLATFORM_IDS,
+      change: 'in place',
+      flag: '--platform',
+      ifRemoved: staysOpen('unknown'),
+    },
     { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'in place', flag: '--cores' },
-    { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'in place', flag: '--core-fraction' },
+    {
+      input: numberField('core_fraction', { min: 5, max: 100 }),
+      change: 'in place',
+      flag: '--core-fraction',
+      ifRemoved: clearedTo(100),
+    },
     gibField('memory_gib', '--memory', 'in place', { required: true, min: 1, max: 4608 }),
-    gibField('disk_size_gib', '--disk-size', 'in place', { min: 30, max: 4096 }),
+    {
+      ...gibField('disk_size_gib', '--disk-size', 'in place', { min: 30, max: 4096 }),
+      ifRemoved: staysOpen('unknown'),
+    },
     {
       input: textField('disk_type_id', { rule: diskTypeRule }),
       knownIds: DISK_TYPES,
       change: 'in place',
       flag: '--disk-type',
+      ifRemoved: staysOpen('unknown'),
     },
     switchField('preemptible', '--preemptible'),
     KUBERNETES_VERSION,

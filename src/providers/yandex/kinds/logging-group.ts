@@ -3,6 +3,7 @@ import { keepsFor } from '../../kit/dangers.ts';
 import { numberField, textField } from '../../kit/inputs.ts';
 import { DESCRIPTION, defineKind } from '../define-kind.ts';
 import { matches } from '../inputs/formats.ts';
+import { clearedTo, staysOpen, UNLESS_SHORTER } from '../inputs/if-removed.ts';
 import { logGroupName } from '../inputs/names.ts';
 import { RESOURCE_LABEL } from '../live-resource.ts';
 import { base, freeText, seconds, statusOf, word } from '../yc/response-schemas.ts';
@@ -30,8 +31,14 @@ export const loggingGroup = defineKind({
       input: numberField('retention_period_hours', { min: 1, max: 87_600 }),
       change: 'in place',
       flag: (hours) => ['--retention-period', `${hours}h`],
+      ifRemoved: clearedTo(72, UNLESS_SHORTER),
     },
-    { input: textField('data_stream', { rule: streamRule }), change: 'in place', flag: '--data-stream' },
+    {
+      input: textField('data_stream', { rule: streamRule }),
+      change: 'in place',
+      flag: '--data-stream',
+      ifRemoved: staysOpen('unsendable', ''),
+    },
   ],
   naming: { rule: logGroupName, hasDefault: true },
   links: { namedIn: { input: 'log_options', key: 'log_group_id' } },

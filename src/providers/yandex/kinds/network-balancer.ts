@@ -18,6 +18,7 @@ import { accepted, choiceField, numberField, objectField, problem, textField } f
 import { DESCRIPTION, defineKind, protectionObstacle } from '../define-kind.ts';
 import { DELETION_PROTECTION, itemNaming, objectsAt, setField, sorted } from '../inputs/fields.ts';
 import { idRule, ipv4Rule, matches } from '../inputs/formats.ts';
+import { clearedTo } from '../inputs/if-removed.ts';
 import { longName } from '../inputs/names.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
@@ -89,6 +90,10 @@ const USUAL_CHECK: JsonObject = {
   healthy_threshold: 2,
 };
 
+const USUAL_OPTIONS = Object.fromEntries(
+  Object.entries(CHECK_INPUTS).map(([name, input]) => [input, Number.parseFloat(String(USUAL_CHECK[name]))]),
+);
+
 const check = z.object({
   name: z.optional(word),
   interval: z.optional(word),
@@ -146,6 +151,7 @@ export const networkBalancer = defineKind({
       asDeclared: withDeclaredOptions('target_group_id', CHECK_OPTIONS),
       flag: (_, desired) => groupFlags(desired),
       updateFlag: (_, changed, { otherSettings }) => groupFlags(changed, objectOf(otherSettings?.['health_checks'])),
+      ifRemoved: { ...clearedTo(USUAL_OPTIONS), itemKey: 'target_group_id' },
     },
     DELETION_PROTECTION,
   ],

@@ -19,6 +19,7 @@ import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, reference,
 import type { Update } from '../inputs/change-modes.ts';
 import { DELETION_PROTECTION, gibField, itemNaming, objectsAt, sorted, switchField } from '../inputs/fields.ts';
 import { postgresNameRule, wordRule, zoneRule } from '../inputs/formats.ts';
+import { staysOpen } from '../inputs/if-removed.ts';
 import { checkDiskStep } from '../inputs/platforms.ts';
 import { INITIAL, SEE_RESTORE } from '../inputs/postgresql.ts';
 import { CLUSTER_EFFECTS } from '../inputs/postgresql-effects.ts';
@@ -131,12 +132,18 @@ export const postgresqlCluster = defineKind({
       flag: '--resource-preset',
     },
     gibField('disk_size_gib', '--disk-size', 'grow', { required: true, min: 10, max: 16_384 }),
-    { input: textField('disk_type_id', { rule: wordRule }), change: 'in place', flag: '--disk-type' },
+    {
+      input: textField('disk_type_id', { rule: wordRule }),
+      change: 'in place',
+      flag: '--disk-type',
+      ifRemoved: staysOpen('unknown', 'network-ssd'),
+    },
     ...references('security_group', securityGroup, '--security-group-ids'),
     {
       input: numberField('backup_retain_period_days', { min: 7, max: 60 }),
       change: 'in place',
       flag: '--backup-retain-period-days',
+      ifRemoved: staysOpen('data', 7),
     },
     switchField('serverless_access', '--serverless-access'),
     DELETION_PROTECTION,
@@ -144,8 +151,8 @@ export const postgresqlCluster = defineKind({
       input: mapField('postgresql_config', readSettings),
       change: 'in place',
       isSetAfterCreate: true,
-      // `yc` can't unset a setting.
       comparesDeclaredKeys: true,
+      ifRemoved: staysOpen('unsendable'),
     },
     ...SERVICE_FIELDS,
   ],

@@ -6,6 +6,7 @@ import { defineChild } from '../children/child.ts';
 import { isSameReference, reference } from '../define-kind.ts';
 import { setField, sorted } from '../inputs/fields.ts';
 import { matches, postgresNameRule } from '../inputs/formats.ts';
+import { staysOpen } from '../inputs/if-removed.ts';
 import { databaseNameRule, INITIAL } from '../inputs/postgresql.ts';
 import type { ChildChange, ChildCommands } from '../kind-types.ts';
 import { freeText, listOf } from '../yc/response-schemas.ts';
@@ -31,6 +32,7 @@ export const postgresqlDatabase = defineChild(
       {
         input: setField(textField('extensions', { rule: postgresNameRule }), { min: 0, max: 100 }),
         change: 'in place',
+        ifRemoved: staysOpen('data', []),
       },
       { input: textField('lc_collate', { rule: localeRule }), change: 'replace' },
       { input: textField('lc_ctype', { rule: localeRule }), change: 'replace' },

@@ -9,6 +9,7 @@ import { added, defineKind, descriptionUpTo } from '../define-kind.ts';
 import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { fileField, fileFlag, setField, sorted } from '../inputs/fields.ts';
 import { digestRule, domainRule, lineRule, matches, wordRule } from '../inputs/formats.ts';
+import { clearedTo } from '../inputs/if-removed.ts';
 import { LOG_DANGERS } from '../inputs/log-options.ts';
 import { longName } from '../inputs/names.ts';
 import {
@@ -80,7 +81,11 @@ export const serverlessFunction = defineKind({
     SOURCE,
     { input: archiveField(), change: null },
     ...runtimeFields(serviceAccount, network),
-    added({ input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }), change: 'deploy' }),
+    added({
+      input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }),
+      change: 'deploy',
+      ifRemoved: clearedTo([]),
+    }),
   ],
   naming: { rule: longName },
   input: {

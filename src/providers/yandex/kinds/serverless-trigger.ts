@@ -6,6 +6,7 @@ import { runsAs, widening } from '../../kit/access-widening.ts';
 import { accepted, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
 import { defineKind, descriptionUpTo, fieldKey, reference } from '../define-kind.ts';
 import { idRule, matches } from '../inputs/formats.ts';
+import { clearedTo, staysOpen } from '../inputs/if-removed.ts';
 import { longName } from '../inputs/names.ts';
 import {
   checkSource,
@@ -52,6 +53,7 @@ function ofTarget(input: Field['input'], flagsOf: (value: JsonObject) => Readonl
     change: 'in place',
     flag: (_, desired) => words(desired, '--'),
     updateFlag: (_, changed, { desired }) => words(changed, `--new-${targetOf(desired)}-`),
+    ifRemoved: staysOpen('unsendable', ''),
   };
 }
 
@@ -81,12 +83,14 @@ const FIELDS: readonly Field[] = [
     change: 'in place',
     usual: '$latest',
     ...triggerFlag('invoke-function-tag'),
+    ifRemoved: clearedTo('$latest'),
   },
   invoked('container', serverlessContainer),
   {
     input: textField('container_path', { rule: urlPathRule }),
     change: 'in place',
     ...triggerFlag('invoke-container-path'),
+    ifRemoved: clearedTo(''),
   },
   {
     ...reference('service_account', serviceAccount, 'in place', { required: true }),

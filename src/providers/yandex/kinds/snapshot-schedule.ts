@@ -17,6 +17,7 @@ import type { Update } from '../inputs/change-modes.ts';
 import { isSameSchedule, scheduleCronRule } from '../inputs/cron.ts';
 import { itemNaming, setField, sorted, without } from '../inputs/fields.ts';
 import { descriptionRule } from '../inputs/formats.ts';
+import { clearedTo, staysOpen } from '../inputs/if-removed.ts';
 import { labelsReader } from '../inputs/labels.ts';
 import { computeName } from '../inputs/names.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
@@ -64,11 +65,17 @@ export const snapshotSchedule: KindDefinition = defineKind({
       asDeclared: (live, declared) => (isSameSchedule(String(live), String(declared)) ? declared : live),
     },
     // No document says what a retention of 0 does to the snapshots, so none is ever sent.
-    { input: numberField('snapshot_count', { min: 1, max: 100_000 }), change: 'in place', flag: '--snapshot-count' },
+    {
+      input: numberField('snapshot_count', { min: 1, max: 100_000 }),
+      change: 'in place',
+      flag: '--snapshot-count',
+      ifRemoved: staysOpen('unsendable', ''),
+    },
     {
       input: numberField('retention_period_hours', { min: 1, max: 876_000 }),
       change: 'in place',
       flag: (hours) => ['--retention-period', `${hours}h`],
+      ifRemoved: staysOpen('unsendable', ''),
     },
     {
       input: setField(itemNaming('disks', 'disk', []), { min: 0, max: 1000 }),
@@ -79,6 +86,7 @@ export const snapshotSchedule: KindDefinition = defineKind({
       input: textField('snapshot_description', { rule: descriptionRule() }),
       change: 'in place',
       flag: '--snapshot-description',
+      ifRemoved: clearedTo(''),
     },
     {
       input: mapField('snapshot_labels', labelsReader({ hasWideLabels: true })),
@@ -86,6 +94,7 @@ export const snapshotSchedule: KindDefinition = defineKind({
       flag: (_, desired) => (labelsIn(desired) === '' ? [] : ['--snapshot-labels', labelsIn(desired)]),
       updateFlag: (_, changed, { actual }) =>
         setsLabel(changed, actual) ? ['--snapshot-labels', labelsIn(changed)] : [],
+      ifRemoved: clearedTo({}),
     },
   ],
   peers: { list: 'disks', input: 'disk_dependency', field: 'disk_id', kind: disk },

@@ -19,6 +19,7 @@ import {
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
+import { clearedTo, staysOpen } from '../inputs/if-removed.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
 import { BUCKET_ACL } from '../read/bucket-grants.ts';
 import { bool, freeText, GIB, id, int, listOf, timestamp, word } from '../yc/response-schemas.ts';
@@ -74,6 +75,7 @@ export const storageBucket = defineKind({
       }),
       change: 'in place',
       flag: '--default-storage-class',
+      ifRemoved: clearedTo('STANDARD'),
     },
     {
       input: numberField('max_size_gib', { min: 0, max: 1_048_576 }),
@@ -82,11 +84,17 @@ export const storageBucket = defineKind({
         '--max-size',
         Number.isNaN(Number(gib)) ? PLACEHOLDERS.bytes(String(gib)) : String(Number(gib) * GIB),
       ],
+      ifRemoved: clearedTo(0),
     },
     switchField('public_read', '--public-read'),
     switchField('public_list', '--public-list'),
     added(switchField('public_config_read', '--public-config-read')),
-    { input: choiceField('acl', [...PREDEFINED_ACLS.keys()]), change: 'in place', flag: '--acl' },
+    {
+      input: choiceField('acl', [...PREDEFINED_ACLS.keys()]),
+      change: 'in place',
+      flag: '--acl',
+      ifRemoved: clearedTo('private'),
+    },
     added(GRANTS),
     {
       input: choiceField('versioning', ['enabled', 'suspended', 'disabled']),
@@ -94,11 +102,13 @@ export const storageBucket = defineKind({
       isSetAfterCreate: true,
       updateFlag: (state) => ['--versioning', `versioning-${state}`],
       refusal: (state) => (state === 'disabled' ? "can't be disabled once it was enabled: write suspended" : null),
+      ifRemoved: staysOpen('unsendable', 'disabled'),
     },
     {
       ...reference('kms_key', kmsKey, 'in place', { mayBeEmpty: true }),
       isSetAfterCreate: true,
       updateFlag: (keyId) => (keyId === '' ? ['--remove-encryption'] : ['--encryption', `key-id=${keyId}`]),
+      ifRemoved: staysOpen('protection', ''),
     },
     ...BUCKET_SETTINGS,
   ],

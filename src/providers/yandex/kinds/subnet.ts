@@ -5,6 +5,7 @@ import { listField, objectField, textField } from '../../kit/inputs.ts';
 import { added, DESCRIPTION, defineKind, reference, ZONE } from '../define-kind.ts';
 import type { Update } from '../inputs/change-modes.ts';
 import { domainRule, ipv4Network, ipv4Rule, subnetCidrRule } from '../inputs/formats.ts';
+import { clearedTo, staysOpen } from '../inputs/if-removed.ts';
 import { vpcName } from '../inputs/names.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
@@ -54,6 +55,7 @@ export const subnet = defineKind({
     added({
       ...reference('route_table', routeTable, 'in place', { flag: '--route-table-id', mayBeEmpty: true }),
       updateFlag: (tableId) => (tableId === '' ? [DETACH] : ['--route-table-id', tableId]),
+      ifRemoved: clearedTo(''),
     }),
     added({
       input: DHCP_OPTIONS,
@@ -61,6 +63,7 @@ export const subnet = defineKind({
       // No document says how `yc` removes an option.
       comparesDeclaredKeys: true,
       flag: (_, values) => dhcpFlags(mapAt(values, 'dhcp_options')),
+      ifRemoved: staysOpen('unsendable'),
     }),
   ],
   effects: [

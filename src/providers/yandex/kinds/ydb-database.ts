@@ -5,6 +5,7 @@ import { type DangerRule, protects } from '../../kit/dangers.ts';
 import { numberField } from '../../kit/inputs.ts';
 import { DESCRIPTION, defineKind, protectionObstacle } from '../define-kind.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
+import { clearedTo, UNLESS_LOWER } from '../inputs/if-removed.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { DEDICATED_YDB } from '../live-resource.ts';
@@ -67,14 +68,28 @@ export const ydbDatabase = defineKind({
       change: 'in place',
       flag: (gib) => [STORAGE, `${gib}GB`],
       isResent: true,
+      ifRemoved: clearedTo(50, UNLESS_LOWER),
     },
     {
       input: numberField('throttling_rcu', UNITS),
       change: 'in place',
       flag: (units) => [THROTTLES, THROTTLING, units],
+      // The number stays: if `yc` ignored the switch, 0 would refuse every query.
+      updateFlag: (units, _, { actual }) =>
+        units === ''
+          ? [`${THROTTLES}=false`, THROTTLING, String(actual['throttling_rcu'])]
+          : [THROTTLES, THROTTLING, units],
       isResent: true,
+      ifRemoved: clearedTo(''),
     },
-    { input: numberField('provisioned_rcu', UNITS), change: 'in place', flag: PROVISIONED, usual: 0, isResent: true },
+    {
+      input: numberField('provisioned_rcu', UNITS),
+      change: 'in place',
+      flag: PROVISIONED,
+      usual: 0,
+      isResent: true,
+      ifRemoved: clearedTo(0),
+    },
     NEGATABLE_PROTECTION,
   ],
   results: { outputs: RESULTS, stable: Object.fromEntries(RESULTS.map((key) => [key, []])) },

@@ -27,6 +27,7 @@ import {
   stackPath,
   urnFor,
 } from '../ownership-labels.ts';
+import { EMPTIED } from '../read/removed-inputs.ts';
 import { withSpec } from '../read/spec.ts';
 import { checkResultForms } from './check-result-formats.ts';
 import { checkNeighbours, stepFinder } from './cross-step-checks.ts';
@@ -165,6 +166,7 @@ function optionsOf(
 ): ValueObject {
   const looped = [...needs].flatMap(([field, target]) => positionalIds(target.step).map((form) => [field, form]));
   const forms = positionalIds(step);
+  const emptied = definition.fields.map(fieldKey).filter((key) => step.input[key] === '' && !(key in values));
   const isPositional = step.isPositional === true && step.logicalId === null;
   return {
     ...ownerOptions(owner),
@@ -174,6 +176,7 @@ function optionsOf(
     ...(step.resourceId === null ? {} : { resource_id: step.resourceId }),
     ...Object.fromEntries(Object.entries(values).filter(([key]) => definition.options.includes(key))),
     ...(step.modifiers?.['unchecked'] == null ? {} : { unchecked: step.modifiers['unchecked'] }),
+    ...(emptied.length === 0 ? {} : { [EMPTIED]: emptied }),
     ...(isPositional ? { is_positional: true } : {}),
     ...(isPositional || forms.length === 0 ? {} : { positional_ids: forms, declared_ids: declared }),
     ...(looped.length === 0 ? {} : { positional_dependencies: Object.fromEntries(looped) }),

@@ -21,6 +21,7 @@ export const MACHINE_HOOKS: CompareHooks = {
     displaced: ADDRESS_FIELDS.filter(
       (key) => !(key in desired) && (key === 'nat' ? 'address_id' in desired : !desired['nat']),
     ),
+    losesKey: ({ keys: [key = ''], before }) => losesKey({ [key]: before }, desired),
     formerSpecs: (spec, ids) => formerAddressInputs(nat, ids).map((one) => ({ ...omit(spec, ADDRESS_FIELDS), ...one })),
     // The log also knows an address that the machine no longer has.
     trustsLog: ADDRESS_FIELDS.some((field) => applied[field] !== desired[field]),

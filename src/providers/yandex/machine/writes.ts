@@ -5,7 +5,7 @@ import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure, withLea
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { WriteResult } from '../../write-records.ts';
-import { COMPOSE_FLAG } from '../inputs/machine-settings.ts';
+import { COMPOSE_FLAG, SWITCHES } from '../inputs/machine-settings.ts';
 import type { Live } from '../live-resource.ts';
 import { type PrivateCopy, privateCopy } from '../private-copy.ts';
 import { createOnce, finishCreate } from '../writes/create.ts';
@@ -47,8 +47,11 @@ export async function updateMachine(write: YcWrite): Promise<WriteResult> {
   const compose = { flag, placeholder, noun: COMPOSE.noun, content: () => contentToSend(COMPOSE, operation, yc.files) };
   // A late variable may spoil the file, and that must show before the first command.
   if (COMPOSE.digest in (planned?.change.diff ?? {})) await compose.content();
-  // An update changes only declared items, which no baseline has.
-  const metadata = rememberedMetadata(planned?.undeclared ? baselineOf(planned.undeclared({})) : {});
+  // An update changes only declared items, which no baseline has, and a serial console that has left the step.
+  const metadata = {
+    ...rememberedMetadata(planned?.undeclared ? baselineOf(planned.undeclared({})) : {}),
+    ...(planned?.change.clears?.['serial_port'] === false && { [SWITCHES.serial_port.item]: false }),
+  };
   const amend = (live: Live) => withDeclaredItems({ ...live, metadata }, desired, planned?.actual ?? {}, yc);
   const before = await readBeforeUpdate(write, amend);
   const ip = await ipToAdd(write, before);

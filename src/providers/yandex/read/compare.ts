@@ -66,7 +66,7 @@ export function compare(
   | 'unsentFields'
   | 'successorNeeds'
 > {
-  const { declaration, desired } = target;
+  const { declaration, desired, history } = target;
   const definition = kindOf(live.kind);
   const { fields, noun, hidden, input, acl, hooks } = definition;
   const own = hooks?.compare?.(live, desired, objectOf(target.recorded), hidden);
@@ -91,6 +91,10 @@ export function compare(
   const notes = updateNotesOf(live, desired, Object.keys(change.diff), restart === 'needed');
   const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
   const isOfRestart = (key: string) => changesBy(definition, 'restart', [key]);
+  // A machine that was created with the declared keys never got the removed one.
+  const isAsCreated = state === 'same' && hidden.some((key) => key in desired);
+  const holdsKey = (key: string) =>
+    (history?.removals !== undefined && !isAsCreated) || history?.memory?.unsent?.some(({ keys }) => keys[0] === key);
   const warnings: string[] = [];
   if (state === 'assumed')
     warnings.push(`yc does not show the ${input.hiddenNoun} of this ${noun}; it is taken to be as declared.`);
@@ -104,7 +108,9 @@ export function compare(
       ...editEvidence(definition, { ...own?.impliedFields, ...live.fields, labels: live.labels }, live.folderId),
       carries: ({ keys: [key = ''], after }) =>
         fields.some((field) => fieldKey(field) === key && hasNoOwnFlag(field, after)) ? key in change.diff : undefined,
-      roleOf: ({ keys: [key = ''] }) => {
+      roleOf: (edit) => {
+        const [key = ''] = edit.keys;
+        if (holdsKey(key) && own?.losesKey(edit)) return 'kept key';
         const isOtherForm = acl?.displaces(desired, key);
         if (isOtherForm || own?.displaced.includes(key)) return 'displaced';
         return key in outgrown ? 'noted' : undefined;
@@ -261,8 +267,11 @@ function undeclaredFields(
     defaultAt,
   );
   const undo = undoOf(all, watchedFields);
+  const found = find({ ...desired, ...ofAcl?.declared });
   return {
-    ...find({ ...desired, ...ofAcl?.declared }),
+    ...found,
+    // A baseline from before the step had the list may have the other field.
+    skipped: new Set([...found.skipped, ...listed.filter((key) => key !== undefined)]),
     // A baseline without `grants` shows by its `acl` whether somebody has emptied them.
     isInput: (key) => key in watchedFields && !(key in { ...watchedSettings, ...ofAcl?.values }),
     onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),

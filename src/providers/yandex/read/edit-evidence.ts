@@ -1,14 +1,10 @@
 // The raw read and the defaults of a kind's fields, for the engine's check of edits.
 
 import { type EditEvidence, isSameText, isZero } from '../../../core/changes/edit-evidence.ts';
-import { memberAt } from '../../../core/value-paths.ts';
+import { type Keys, memberAt } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../../core/values/value.ts';
-import { fieldKey, usualAt } from '../define-kind.ts';
-import { liveOptions, USUAL_METADATA_OPTIONS } from '../inputs/machine-settings.ts';
+import { fieldKey, freshValue } from '../define-kind.ts';
 import type { Field, KindDefinition } from '../kind-types.ts';
-
-/** The defaults in objects of which a step declares only some members. */
-const USUAL_MEMBERS = { metadata_options: liveOptions(USUAL_METADATA_OPTIONS) };
 
 /** `live` has each field that a read shows, whether or not the step declares it. */
 export function editEvidence({ fields }: KindDefinition, live: JsonObject, folderId = ''): EditEvidence {
@@ -23,13 +19,20 @@ export function editEvidence({ fields }: KindDefinition, live: JsonObject, folde
         keys.length === 1 && found != null ? fieldAt(keys[0])?.asDeclared?.(found, declared, folderId) : found;
       return jsonEquals(declared, spelled) || isSameText(keys, declared, found);
     },
-    isDefault: ([key, ...inner], value) => {
-      const ofMember = inner.length === 0 ? undefined : memberAt(USUAL_MEMBERS, [key ?? '', ...inner]);
-      const usual = ofMember ?? (fieldAt(key)?.isOnUnlessSet || usualAt(fieldAt(key), inner));
-      if (usual === undefined) return undefined;
-      return usual === null ? isZero(value) : jsonEquals(usual, value);
-    },
+    isDefault: ([key, ...inner], value) => isFresh(fieldAt(key), inner, value, live),
   };
+}
+
+/** Whether a create without the field gives it this value at `inner`. Undefined if no table says. */
+function isFresh(field: Field | undefined, inner: Keys, value: Json, live: JsonObject): boolean | undefined {
+  if (field === undefined) return undefined;
+  // A read has each member of such a map that somebody has set, even to `0` or `false`.
+  if (field.comparesDeclaredKeys && (inner.length === 0 || memberAt(live, [fieldKey(field), ...inner]) == null))
+    return true;
+  const fresh = freshValue(field, live);
+  if (fresh === undefined) return field.comparesDeclaredKeys || value === 0 ? false : undefined;
+  const usual = memberAt(fresh, field.ifRemoved?.itemKey === undefined ? inner : inner.slice(1));
+  return usual == null ? !field.comparesDeclaredKeys && isZero(value) : jsonEquals(usual, value);
 }
 
 /** Whether no flag shows this value: it is in a file, it picks the command, or a new version goes without it. */
