@@ -5,6 +5,9 @@ export const OF_YANDEX = {
   address: 'Can a stopped machine gain and lose a public address?',
   'default group': "Does a new network's default security group admit everybody?",
   'public list': 'Does bucket update --public-list keep public read?',
+  'empty description': 'Does update --description "" remove a description?',
+  'empty grants': 'Does user update --grants "" revoke the roles of a PostgreSQL user?',
+  'empty account': 'Does instance update --service-account-id "" take the account off a machine?',
 };
 
 export const OF_GOOGLE = {

@@ -46,6 +46,9 @@ test('each open question gets its answer, and the folder is left as it was', SLO
       { question: expect.stringContaining('stopped machine'), answer: 'yes' },
       { question: expect.stringContaining('default security'), answer: 'yes', detail: 'ANY 0-65535 from 0.0.0.0/0' },
       { question: expect.stringContaining('--public-list'), answer: 'yes' },
+      { question: expect.stringContaining('--description ""'), answer: 'yes' },
+      { question: expect.stringContaining('--grants ""'), answer: 'yes' },
+      { question: expect.stringContaining('--service-account-id ""'), answer: 'yes' },
     ],
     answers: {
       'a cluster with a generated password': 'created',
@@ -66,7 +69,7 @@ test('each open question gets its answer, and the folder is left as it was', SLO
 });
 
 test('a refusal is the answer "no", and the run passes', SLOW, async () => {
-  const cloud = await openYcCloud();
+  const cloud = await openYcCloud({ knobs: { services: { ignoresEmpty: true } } });
   const stopped = { code: 'FailedPrecondition', message: 'the instance is stopped' } as const;
   cloud.fake.addFaults({ match: 'compute instance add-one-to-one-nat', action: { kind: 'fail', failure: stopped } });
   const failure = { code: 'InvalidArgument', message: 'unsupported registry' } as const;
@@ -87,6 +90,9 @@ test('a refusal is the answer "no", and the run passes', SLOW, async () => {
     { answer: 'no', detail: expect.stringMatching(/^add: .*FailedPrecondition/) },
     { answer: 'no', detail: 'TCP 22-22 from 0.0.0.0/0; ANY 0-65535 from self_security_group' },
     { answer: 'no', detail: 'public read went off' },
+    { answer: 'no', detail: 'the value stays' },
+    { answer: 'no', detail: 'the value stays' },
+    { answer: 'no', detail: expect.stringContaining('no fields to update') },
   ]);
   expect(census(cloud)).toEqual({});
 });
@@ -102,7 +108,7 @@ test.each<[string, string | null, FakeYcFault[], string]>([
   expect(code, output).toBe(1);
   expect(report.questions).toMatchObject([
     { answer: 'not reached', detail: expect.stringContaining(why) },
-    ...Array(3).fill({ answer: 'not reached', detail: 'the run ended earlier' }),
+    ...Array(6).fill({ answer: 'not reached', detail: 'the run ended earlier' }),
   ]);
   expect([report.left, census(cloud)]).toEqual([[], {}]);
 });

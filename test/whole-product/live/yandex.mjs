@@ -10,6 +10,8 @@ import { NewRegistry, verdictOfFailure } from './new-registry.mjs';
 import { no, notReached, yes } from './questions.mjs';
 
 const ZONE = 'ru-central1-a';
+/** Each cluster that `infra` creates has this user. */
+const INITIAL_USER = 'infra_initial';
 const YC_TIMEOUT_MS = 300_000;
 
 /** The machine has no way to the internet, so no container ever starts. */
@@ -206,6 +208,12 @@ export class YandexLife {
           ? notReached('the network has no default group')
           : verdictOfRules((await this.#must('vpc security-group get', '--id', id)).rules ?? []);
     },
+    'empty description': async () => {
+      const account = ['--id', this.#ids.account];
+      const read = async () => (await this.#must('iam service-account get', ...account)).description;
+      const update = ['iam service-account update', ...account, '--description'];
+      this.verdicts['empty description'] = await this.#setAndEmpty(update, 'probe', read);
+    },
     records: async () => {
       const stored = async (verb, name, ...records) => {
         const full = `${name}.${this.#run.name}.internal.`;
@@ -232,6 +240,17 @@ export class YandexLife {
       this.#write({ hasCluster: false });
       return this.#answer(question, `not created: ${diagnostics.map(({ detail }) => detail).join(' ')}`);
     },
+    'empty grants': async () => {
+      const cluster = ['--cluster-id', this.#ids.cluster];
+      const read = async () => {
+        const listed = await this.#must('managed-postgresql user list', ...cluster);
+        return (listed.users ?? listed).find(({ name }) => name === INITIAL_USER)?.grants?.join();
+      };
+      const update = ['managed-postgresql user update', INITIAL_USER, ...cluster, '--grants'];
+      this.verdicts['empty grants'] = this.#parts.hasCluster
+        ? await this.#setAndEmpty(update, 'mdb_monitor', read)
+        : notReached('the cluster was not created');
+    },
     compose: async () => {
       const [first, odd] = ['compose.yml', 'odd.yml'].map((name) => join(this.#run.folder, name));
       writeFileSync(first, COMPOSE, { mode: 0o600 });
@@ -243,6 +262,12 @@ export class YandexLife {
       if (error !== null) return this.#answer(question, error);
       const stored = (await this.#must('compute instance get', ...machine, '--full')).metadata?.['docker-compose'];
       return this.#answer(question, stored === ODD_COMPOSE ? 'stored byte for byte' : { sent: ODD_COMPOSE, stored });
+    },
+    'empty account': async () => {
+      const machine = ['--id', this.#ids.machine];
+      const read = async () => (await this.#must('compute instance get', ...machine)).service_account_id;
+      const update = ['compute instance update', ...machine, '--service-account-id'];
+      this.verdicts['empty account'] = await this.#setAndEmpty(update, this.#ids.account, read);
     },
     address: async () => {
       this.verdicts.address = await this.#changeStoppedAddress();
@@ -286,6 +311,16 @@ export class YandexLife {
     const container = await this.#registry.cleanUp();
     const left = await destroyAll(this.#commands);
     return left && [...left, ...container];
+  }
+
+  /** `update` ends with a flag, which gets `value`, and then the empty string that `infra` sends for a removed input. */
+  async #setAndEmpty(update, value, read) {
+    const set = await this.#yc(...update, value);
+    if (set.error !== null || (await read()) !== value) return notReached(set.error ?? 'the value was not set');
+    const { error } = await this.#yc(...update, '');
+    // `yc` may refuse an empty value by itself, without a code of the API.
+    if (error !== null) return /code = /.test(error) ? verdictOfFailure(error) : no(error);
+    return (await read()) ? no('the value stays') : yes();
   }
 
   /** The bucket is empty, and is private again afterwards. */
