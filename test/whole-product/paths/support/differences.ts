@@ -32,16 +32,16 @@ const NOT_DECLARED =
 const AS_UNSET = /^services\..*state = DISABLED$/;
 const DELETED = /^(deleted = true|state = DELETED)$/;
 const PICKED =
-  /\d{4}-\d\d-\d\dT[\d:.]+Z|[\da-f]{8}-[\da-f-]{27}|\b[\da-f]{32}\b|\brc1\w?-\w+|\b[a-z\d]{20}\b|\b\d{12,}\b/g;
+  /\d{4}-\d\d-\d\dT[\d:.]+Z|[\da-f]{8}-[\da-f-]{27}|\b[\da-f]{32}\b|\brc1\w?-\w+|\bYCAJE\w+|\b[a-z\d]{20}\b|\b\d{12,}\b/g;
 const SEQUENCE = /(^|\.)(args|command|fields|disks|networkInterfaces|containers)$/;
 
-/** A cloud omits a zero or returns it as it likes, so zeros have no line. A default that is not zero has one. */
+/** A zero has a line too, because it may mean something else than no value. exceptions.ts says where it does not. */
 function linesOf(value: Json, path: string): string[] {
   if (isJsonObject(value))
     return Object.entries(value).flatMap(([key, item]) =>
       BOOKKEEPING.test(key) ? [] : linesOf(item, `${path}.${key}`),
     );
-  if (!Array.isArray(value)) return !value || value === '0' || value === '0s' ? [] : [`${path} = ${value}`];
+  if (!Array.isArray(value)) return value === null ? [] : [`${path} = ${value === '' ? '""' : value}`];
   return value.flatMap((item: Json, at) => {
     const { displayName, name = displayName, key = name, role, members, condition = null } = objectOf(item);
     if (SEQUENCE.test(path)) return linesOf(item, `${path}[${at}]`);

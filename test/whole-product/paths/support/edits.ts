@@ -1,12 +1,16 @@
 // The edits of a playbook: each value is dropped, zeroed or flipped, and each step removed.
+
 import { dottedPath, type Keys, memberAt, withValue } from '../../../../src/core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../src/core/values/value.ts';
+import { ACTIONS } from '../../../../src/providers/yandex/actions.ts';
 import { isOnYandex, PLAYBOOKS, type Playbook } from './playbooks.ts';
 
 export interface Edit {
   readonly playbook: Playbook;
   /** `bucket versioning.enabled: false` */
   readonly name: string;
+  /** For an edit that drops whole inputs: each as `<action> <input>`. */
+  readonly dropped: readonly string[];
   /** The playbook's edited steps afterwards. */
   readonly steps: readonly JsonObject[];
 }
@@ -48,6 +52,11 @@ function changed(input: JsonObject, [keys, value]: Change): JsonObject {
   return withValue(input, outer, rest);
 }
 
+/** Some inputs of Yandex Cloud are given together or not at all. */
+function withPartners(action: string, input: string): readonly string[] {
+  return ACTIONS.get(action)?.definition?.input.together?.find((pair) => pair.includes(input)) ?? [input];
+}
+
 /** `sort` is the same for the same edit of another step of that kind. */
 function editsOfStep(playbook: Playbook, step: JsonObject, at: number): (Edit & { readonly sort: string })[] {
   const [key, kind] = 'use' in step ? ['with', step['use']] : ['input', step['action']];
@@ -64,16 +73,18 @@ function editsOfStep(playbook: Playbook, step: JsonObject, at: number): (Edit & 
     .map((change) => {
       const [keys, value] = change;
       const what = value === undefined ? 'dropped' : JSON.stringify(value);
-      const steps = playbook.edited.with(at, { ...step, [key]: changed(input, change) });
+      const dropped = value === undefined && keys.length === 1 ? withPartners(String(kind), keys[0] ?? '') : [];
+      const steps = playbook.edited.with(at, { ...step, [key]: omit(changed(input, change), dropped) });
       return {
         playbook,
         name: `${step['step']} ${keys.join('.')}: ${what}`,
         sort: `${kind} ${dottedPath(keys)} ${what}`,
+        dropped: dropped.map((one) => `${kind} ${one}`),
         steps,
       };
     });
   const steps = playbook.edited.toSpliced(at, 1);
-  return [...ofValues, { playbook, name: `${step['step']}: removed`, sort: `${kind} removed`, steps }];
+  return [...ofValues, { playbook, name: `${step['step']}: removed`, sort: `${kind} removed`, dropped: [], steps }];
 }
 
 /** The recipes repeat each other, so among them each sort of edit counts once. */

@@ -57,6 +57,24 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
     fits: /^stays: instance \S+: metadataOptions\.(\w+_endpoint = ENABLED|aws_v1_http_token = DISABLED)$/,
     reason: 'An update spells out the options that a create leaves to the cloud, with the same values.',
   },
+  "a zero that Yandex's API omits": {
+    fits: /^\w+: [\w -]+ <\S+>: (\S+\.)?(\w*description = ""|(deletion_protection|deletionProtection|awaitsAddress) = false|(gpus|max_size) = 0|serviceAccountId = "")$/,
+    reason: 'The fake stores what an update has sent. These fields have no state between zero and unset.',
+  },
+  "a default of Yandex's that an update spells out": {
+    fits: /^stays: [\w -]+ <\S+>: \S*(serial-port-enable = 0|backup_window_start\.hours = 22|pooling_mode = SESSION|core_fraction = 100|network_settings\.type = STANDARD|master_logging\.folder_id = #)$/,
+    reason: 'A create leaves it to the cloud, which means the same value.',
+  },
+  'the numbers of a feature that is off on Yandex': {
+    fits: /^stays: [\w -]+ <\S+>: \S+\.(\w+_sampling_interval|throttling_rcu_limit) = \d+$/,
+    edit: / (performance_diagnostics|throttling_rcu): dropped$/,
+    reason: 'The update turns the switch off, and they have no effect then.',
+  },
+  'a removed password': {
+    fits: /^a false alarm: password: /,
+    edit: / password: dropped$/,
+    reason: 'The old password still works. The comparison leaves passwords out, because each generated one differs.',
+  },
   "a gateway's lowest log level": {
     fits: /^stays: serverless api-gateway \S+: row\.log_options\.min_level = TRACE$/,
     reason: "`yc` can't remove a level, and the lowest one lets all entries pass too.",

@@ -6,15 +6,16 @@ import { type Moment, Workplace } from '../../interruptions/support/workplace.ts
 import { type Difference, differencesBetween } from './differences.ts';
 import type { Edit } from './edits.ts';
 import { EXCEPTIONS } from './exceptions.ts';
-import { type Playbook, textOf } from './playbooks.ts';
+import { isOnYandex, type Playbook, textOf } from './playbooks.ts';
 
 /**
  * - `same`: the cloud is that of a fresh apply.
- * - `said`: it differs, and the run has named each resource that does.
+ * - `held`: it differs, and the run has named each resource that does, and exits 2.
+ * - `warned`: the same with exit 0.
  * - `refused`: the plan has blocked the edit, and nothing was sent.
  * - `fault`: anything else.
  */
-export type Verdict = 'same' | 'said' | 'refused' | 'fault';
+export type Verdict = 'same' | 'held' | 'warned' | 'refused' | 'fault';
 
 export interface Leg {
   readonly verdict: Verdict;
@@ -29,6 +30,8 @@ export interface Leg {
 const STAYS =
   /^(EDIT_OPEN|EDIT_NOT_SENT|FIELD_(DROPPED|MOVED|LEFT_BEHIND)|EMPTY_NOT_SENT|NOT_PRUNED|ACTION_NEEDED|VALUE_REMAINS|\w+_STAYS)$/;
 
+const WITH_EXIT_0 = ', with only a warning';
+
 type Report = Pick<ApplyDocument | PlanDocument, 'steps' | 'diagnostics'>;
 
 interface Remark {
@@ -40,6 +43,8 @@ interface Remark {
 
 interface Deployed {
   readonly outcome: 'refused' | 'failed' | 'applied';
+  /** The apply has exited 2. */
+  readonly isHeld?: boolean;
   readonly printed: string;
   readonly remarks: readonly Remark[];
   readonly moment: Moment;
@@ -106,7 +111,13 @@ export class Player {
     const remarks = outcome === 'failed' ? [] : [...remarksIn({ steps: planned, diagnostics }), ...remarksIn(done)];
     const moment = place.moment();
     const sent = moment.writes.slice(from.writes.length).map(({ text, payload }) => `${text} ${payload}\n`);
-    return { outcome, printed: [plan.printed, ...sent, done.printed].join(''), remarks, moment };
+    return {
+      outcome,
+      isHeld: done.code === 2,
+      printed: [plan.printed, ...sent, done.printed].join(''),
+      remarks,
+      moment,
+    };
   }
 
   /** `run` is the last one that the workplace has made. */
@@ -114,27 +125,36 @@ export class Player {
     if (run.outcome === 'refused') return { verdict: 'refused', faults: [], exceptions: [], transcript: run.printed };
     const differences = differencesBetween(run.moment, fresh.moment);
     const remarks = run.remarks.filter(({ detail }) => !fresh.remarks.some((one) => one.detail === detail));
-    const isNamed = ({ names }: Difference) =>
-      remarks.some(({ subject }) => names.some((one) => subject.includes(one)));
+    const exceptionOf = (finding: string) =>
+      Object.entries(EXCEPTIONS).find(([, { fits, edit }]) => fits.test(finding) && edit?.test(name) !== false)?.[0];
+    const isNamed = ({ line, names }: Difference) =>
+      exceptionOf(line) === undefined && remarks.some(({ subject }) => names.some((one) => subject.includes(one)));
     const alarms = differences.length > 0 ? [] : remarks.filter(({ code }) => code === 'EDIT_OPEN');
+    // Google's fields that no update can clear have only a note. A revert has none of them, since it follows an update.
+    const mustHold = !run.isHeld && (way === 'A, B, A' || isOnYandex(this.#playbook));
     const findings =
       run.outcome === 'failed'
         ? [`the apply fails: ${run.printed.replace(/\s+/g, ' ').replace(/^.*?(?=error\[)/, '')}`]
         : [
             ...differences.filter((one) => !isNamed(one)).map(({ line }) => line),
+            ...differences.filter((one) => mustHold && isNamed(one)).map(({ line }) => `${line}${WITH_EXIT_0}`),
             ...new Set(alarms.map(({ detail }) => `a false alarm: ${detail}`)),
             ...(await this.#furtherChanges()),
+            ...(isOnYandex(this.#playbook) && !run.isHeld ? await this.#drift() : []),
           ];
-    const exceptionOf = (finding: string) =>
-      Object.entries(EXCEPTIONS).find(([, { fits, edit }]) => fits.test(finding) && edit?.test(name) !== false)?.[0];
     const faults = findings.filter((finding) => exceptionOf(finding) === undefined).map((one) => `${way}: ${one}`);
     const exceptions = [...new Set(findings.flatMap((finding) => exceptionOf(finding) ?? []))];
     return {
-      verdict: faults.length > 0 ? 'fault' : differences.some(isNamed) ? 'said' : 'same',
+      verdict: faults.length > 0 ? 'fault' : !differences.some(isNamed) ? 'same' : run.isHeld ? 'held' : 'warned',
       faults,
       exceptions,
       transcript: run.printed,
     };
+  }
+
+  async #drift(): Promise<string[]> {
+    const { code, printed } = await this.#place.run('drift', 'playbook.yaml');
+    return code === 0 ? [] : [`drift exits ${code}: ${printed.replace(/\s+/g, ' ')}`];
   }
 
   async #furtherChanges(): Promise<string[]> {

@@ -1,7 +1,7 @@
 // The playbooks that the sweep edits.
 import { readFileSync } from 'node:fs';
 import { parse, parseAllDocuments } from 'yaml';
-import type { JsonObject } from '../../../../src/core/values/value.ts';
+import { type JsonObject, objectOf, omit } from '../../../../src/core/values/value.ts';
 import { yamlText } from '../../../support/cloud/playbooks.ts';
 import { FOLDER } from '../../../support/cloud/yandex.ts';
 import { OWN_FILES } from '../../../support/scenes/by-example.ts';
@@ -22,11 +22,13 @@ export interface Playbook {
   readonly files: Readonly<Record<string, string>>;
 }
 
+const FILES = { ...OWN_FILES, 'compose.yaml': 'services: { web: { image: nginx } }\n' };
+
 /** Each document of the file has a `name`, the `edited` steps, and perhaps `given` ones. */
 function inFile(file: string, group: Playbook['group']): Playbook[] {
   return parseAllDocuments(readFileSync(new URL(`./${file}.yaml`, import.meta.url), 'utf8')).map((document) => {
     const { name, given = [], edited } = document.toJS();
-    return { name: `${file}: ${name}`, group, head: {}, given, edited, files: OWN_FILES };
+    return { name: `${file}: ${name}`, group, head: {}, given, edited, files: FILES };
   });
 }
 
@@ -54,7 +56,7 @@ export function isOnYandex({ edited }: Playbook): boolean {
   return JSON.stringify(edited).includes('yandex');
 }
 
-/** With the settings that `infra init` writes, under which a revert is meant to undo its edit. */
+/** With the default settings, under which a revert is meant to undo its edit. */
 export function textOf(playbook: Playbook, steps: readonly JsonObject[]): string {
   const { head, given } = playbook;
   const identity = { project: 'acme', owner: 'platform' };
@@ -64,8 +66,13 @@ export function textOf(playbook: Playbook, steps: readonly JsonObject[]): string
         { auth: { type: 'yc_profile' }, settings: { folder_id: FOLDER } },
       ]
     : [{ project: 'acme-shop', region: 'europe-west1', zone: 'europe-west1-b' }, GOOGLE_ACCESS];
-  const converging = { reconcile: 'enforce', prune: true, dropped_fields: 'clear' };
-  const defaults = { stack: 'shop', ...place, ...(head['defaults'] as object), ...access, ...converging };
+  const defaults = {
+    stack: 'shop',
+    ...place,
+    ...omit(objectOf(head['defaults']), ['prune', 'dropped_fields']),
+    ...access,
+    reconcile: 'enforce',
+  };
   const workflow = [...given, ...steps.map(({ others: _others, ...step }) => step)];
   return yamlText({ apiVersion: 'infra/v1', metadata: { name: 'shop' }, ...head, defaults, workflow });
 }
