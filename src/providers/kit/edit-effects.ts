@@ -24,7 +24,10 @@ const SORTS = {
   irreversible: { code: 'IRREVERSIBLE', trait: "can't be undone" },
 } as const satisfies Record<string, { code: Code | null; trait: string }>;
 
-export type EditedValue = Pick<Leaf, 'path' | 'desired' | 'actual'>;
+export interface EditedValue extends Pick<Leaf, 'path' | 'desired' | 'actual'> {
+  /** For an object that is removed whole: the chosen values inside it. It has the effects of each. */
+  readonly inside?: readonly EditedValue[];
+}
 
 /** The resource's fields around an update. */
 export interface UpdateSides {
@@ -57,9 +60,9 @@ export function effectWarnings(
 ): Diagnostic[] {
   return effects.flatMap((effect) => {
     const { code, trait } = SORTS[effect.sort];
-    const causes = edits.filter(
-      (edit) => isCause(effect, edit, resource) && effect.holdsFor?.(edit, resource) !== false,
-    );
+    const hasEffect = (edit: EditedValue) =>
+      isCause(effect, edit, resource) && effect.holdsFor?.(edit, resource) !== false;
+    const causes = edits.filter((edit) => hasEffect(edit) || edit.inside?.some(hasEffect));
     if (code === null || causes.length === 0) return [];
     const paths = [...new Set(causes.map(({ path }) => path))];
     const detail = `The change of ${shortList(paths)} ${effect.consequence ?? trait}.`;

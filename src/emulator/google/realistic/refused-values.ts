@@ -87,6 +87,39 @@ const reservedVariable: Rule = (service) => {
   );
 };
 
+const probes: Rule = (service) => {
+  const containers = listAt(service, 'template.containers');
+  const all = ['startupProbe', 'livenessProbe'].flatMap((key) => containers.flatMap((one) => listAt(one, key)));
+  if (all.some((probe) => ['httpGet', 'tcpSocket', 'grpc'].filter((action) => action in probe).length !== 1))
+    return 'A probe must have exactly one of http_get, tcp_socket and grpc.';
+  const isTooSlow = ({ timeoutSeconds = 1, periodSeconds = 10 }: JsonObject) =>
+    Number(timeoutSeconds) > Number(periodSeconds);
+  return all.some(isTooSlow) && "A probe's timeout_seconds must not be greater than its period_seconds.";
+};
+
+/** A replica has no backups of its own, and may still have a binary log. */
+const recoveryNeedsBackups: Rule = (instance) => {
+  const [backups = {}] = listAt(instance, 'settings.backupConfiguration');
+  if (backups['enabled'] === true || instance['masterInstanceName']) return false;
+  if (backups['binaryLogEnabled']) return 'Invalid request: Binary log must be disabled when backup is disabled.';
+  return (
+    backups['pointInTimeRecoveryEnabled'] === true &&
+    'Invalid request: Point-in-time recovery must be disabled when backup is disabled.'
+  );
+};
+
+const keepsSharedCa: Rule = (instance, request) => {
+  const isShared = (one?: JsonObject) => /_CAS_CA$/.test(String(valueAt(one, 'settings.ipConfiguration.serverCaMode')));
+  const goesBack = isShared(stored(request)) && !isShared(instance);
+  return goesBack && 'Invalid request: The server CA mode cannot be changed to GOOGLE_MANAGED_INTERNAL_CA.';
+};
+
+const legacySyntax: Rule = (table) => {
+  const query = String(valueAt(table, 'view.query'));
+  const isLegacy = valueAt(table, 'view.useLegacySql') !== false && !/^\s*#standardSQL/i.test(query);
+  return isLegacy && /^\s*WITH\s|\sFROM\s+`/i.test(query) && 'Invalid query. [Try using standard SQL]';
+};
+
 const alertConditions: Rule = (policy) => {
   const conditions = objectsAt(policy, 'conditions');
   if (conditions.some((one) => 'conditionMatchedLog' in one))
@@ -107,6 +140,7 @@ const gitHubCondition: Rule = (provider) =>
 /** By service and collection. */
 const RULES: Readonly<Record<string, readonly Rule[]>> = {
   'bigquery.datasets': [LABELS],
+  'bigquery.tables': [legacySyntax],
   'cloudfunctions.functions': [LABELS, regionOnly],
   'cloudscheduler.jobs': [regionOnly],
   'compute.addresses': [LABELS],
@@ -121,9 +155,9 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
   'pubsub.subscriptions': [LABELS, ackDeadline, oneOf('pushConfig', 'bigqueryConfig', 'cloudStorageConfig')],
   'pubsub.topics': [LABELS],
   'run.jobs': [LABELS, regionOnly],
-  'run.services': [LABELS, regionOnly, reservedVariable],
+  'run.services': [LABELS, regionOnly, reservedVariable, probes],
   'secretmanager.secrets': [LABELS],
-  'sqladmin.instances': [labelsAt('settings.userLabels'), tierOfEdition],
+  'sqladmin.instances': [labelsAt('settings.userLabels'), tierOfEdition, recoveryNeedsBackups, keepsSharedCa],
   'storage.b': [LABELS, storageClass],
 };
 

@@ -72,6 +72,10 @@ export interface FieldFacts {
   readonly needsHolder?: true;
   /** A parent or the project may give the field another default. So no request has the default in place of a clear. */
   readonly inherited?: true;
+  /** Google may refuse the default beside other values, or change it. So a clear leaves the field out instead. */
+  readonly neverSent?: true;
+  /** The object's members are valid only together. So it is cleared whole, and never mixed with Google's own. */
+  readonly isWhole?: true;
   /** People declare the field even with its default. So imports write it, and a state without it did not have it. */
   readonly alwaysWritten?: true;
   /** Google alone sets it, although its documents don't say so. Imports and baselines leave it out. */

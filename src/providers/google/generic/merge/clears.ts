@@ -58,6 +58,20 @@ export function needsNoClear(place: FieldInResource): boolean {
   return isAtDefault(place) && !isOpenDefault(place);
 }
 
+/** Whether the live value means what the field's absence would, where nothing tells what a create gives. */
+export function meansUnset(place: FieldInResource): boolean {
+  return place.live !== undefined && defaultAt(place) === undefined && isDefault(place.live, place.field);
+}
+
+/** Whether a field that changes in one direction only could still get the value that its absence means. */
+export function canReachDefault(place: FieldInResource): boolean {
+  const { field, live } = place;
+  const usual = defaultAt(place)?.value ?? profileOf(field).absent?.value;
+  return (
+    usual != null && field.rules.changes.canUpdateTo?.[field.path]?.(usual, live, objectOf(rootOf(place).live)) === true
+  );
+}
+
 export function isOpenDefault(place: FieldInResource): boolean {
   return (
     dangersOfChange(place, undefined, place.live).some(({ kind }) => kind === 'public-access') && isAtDefault(place)
@@ -75,6 +89,19 @@ export function valueToClear(place: FieldInResource): Json | undefined {
 
 function isKeptIfOmitted({ outer }: FieldInResource): boolean {
   return outer !== undefined && (profileOf(outer.field).keepsOmitted === true || isKeptIfOmitted(outer));
+}
+
+/** Whether the default of a new resource is known to protect more than the live value, as a longer retention does. */
+export function protectsLess(place: FieldInResource): boolean {
+  const usual = defaultAt(place)?.value;
+  if (usual == null || isDangerousToClear(place)) return false;
+  return dangersOfChange(place, usual, place.live).some(
+    ({ kind }) => kind === 'data-expiry' || kind === 'protection-off',
+  );
+}
+
+export function isDangerousToClear(place: FieldInResource): boolean {
+  return dangersOfChange(place, place.live, defaultAt(place)?.value ?? undefined).length > 0;
 }
 
 function startsExpiry(place: FieldInResource, value: Json): boolean {
@@ -122,11 +149,12 @@ export function guardsByZero(place: FieldInResource): boolean {
 /** Whether clearing the object means clearing its members: a new resource has it too, or an update keeps what it omits. */
 export function isClearedByMember(place: FieldInResource): boolean {
   const { field, outer } = place;
+  if (profileOf(field).isWhole) return false;
   const keepsOmitted = outer !== undefined && (profileOf(field).keepsOmitted === true || isKeptIfOmitted(place));
   return (field.type === 'object' && keepsOmitted) || comesUnasked(place);
 }
 
-/** A cleared object also gets those members of its default that it lacks, such as the port of a probe. */
+/** A cleared object also gets those members of its default that it lacks. */
 export function withMissingDefaults(place: FieldInResource, merged: Merged): Merged {
   if (!isChanged(merged)) return merged;
   const usual = Object.entries(omit(objectOf(defaultAt(place)?.sent), Object.keys(objectOf(place.live))));

@@ -137,7 +137,7 @@ export interface Changed {
 }
 
 /** Why a dropped field stays live. */
-export type Stay = 'not pruning' | 'old fact' | 'safeguard' | 'kept zero' | 'fixed';
+export type Stay = 'not pruning' | 'old fact' | 'safeguard' | 'risky default' | 'kept zero' | 'fixed';
 
 /** An undeclared value that Google derived from the field `source`, and that the update moves along with it. */
 interface Derived extends Pick<Changed, 'node' | 'before' | 'after'> {

@@ -8,7 +8,7 @@ import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Assessment, joinAssessments, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { placeText } from '../../../../core/value-paths.ts';
 import { OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
-import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
+import { displayObject, isJsonObject, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
 import { type EditedValue, effectWarnings } from '../../../kit/edit-effects.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
@@ -19,7 +19,10 @@ import { dataLoss, type InnerKind } from '../deletion/data-loss.ts';
 import { unbindingWarnings } from '../deletion/unbind-policies.ts';
 import { unmatchedNames } from '../input/create-only.ts';
 import { Validator } from '../input/validate.ts';
+import { isAtDefault } from '../merge/clears.ts';
 import { mergeBehind, settableValues } from '../merge/comparison.ts';
+import { childNode, type FieldNode, isSentBack, ofKind } from '../merge/field-node.ts';
+import { isAbsent } from '../merge/scalars.ts';
 import { followUpWrite } from '../model/requests.ts';
 import { REVISION, type Resource } from '../model/resource.ts';
 import { starsInUpdate } from '../secrets/stars-in-update.ts';
@@ -110,8 +113,23 @@ function effectsOf(resource: Resource, live: PresentObservation): Diagnostic[] {
   // A restart brings the boot that other edits wait for, and so does the new machine that an immutable field needs.
   const boots = live.restart !== undefined || fixed.length > 0;
   const due = effects.filter(({ sort }) => sort !== 'boot' || !boots);
-  const sent = [...leaves.filter(({ changeable }) => changeable !== 'no'), ...resentSecrets(resource, live)];
+  const removed = ofKind(mergeBehind(live).merged.findings, 'changed').filter(({ after }) => after === null);
+  const inside = new Map(removed.map(({ node }) => [node.path, chosenValuesIn(node)]));
+  const edits = leaves.flatMap((leaf) =>
+    leaf.changeable === 'no' ? [] : { ...leaf, inside: inside.get(leaf.path) ?? [] },
+  );
+  const sent = [...edits, ...resentSecrets(resource, live)];
   return effectWarnings(due, sent, { before, after: settableValues(live, 'after') });
+}
+
+/** The members of a removed object, at any depth, that a new resource would not have. */
+function chosenValuesIn(object: FieldNode): readonly EditedValue[] {
+  return Object.keys(objectOf(object.live)).flatMap((key) => {
+    const member = childNode(object, key);
+    const { path, field, live = null } = member;
+    if (!isSentBack(field) || isAbsent(live, field) || isAtDefault(member)) return [];
+    return isJsonObject(live) ? chosenValuesIn(member) : { path, desired: null, actual: live };
+  });
 }
 
 /** The secrets that an update sends again, and that may have a new value. No read shows them, so they are no leaves. */

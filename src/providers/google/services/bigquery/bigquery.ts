@@ -1,5 +1,5 @@
 import { valueAt } from '../../../../core/value-paths.ts';
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, jsonEquals, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/access-widening.ts';
 import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/edit-effects.ts';
@@ -19,6 +19,7 @@ import {
   iamRole,
 } from './dataset-access.ts';
 import { setAfterViewCreate, whyColumnsAreRefused, whyReplicaIsRefused, withColumnsInPlace } from './table-requests.ts';
+import { doubtOfDialect, whyDialectIsRefused } from './view-dialect.ts';
 
 export const service = describeService('bigquery', {
   product: 'BigQuery',
@@ -185,10 +186,14 @@ function partitionColumns(table: JsonObject): SharedLists | undefined {
 const table = refine('bigquery.datasets.tables', {
   summary: '{type}, {numBytes:gb} GB',
   create: {
-    refusal: (fields) => whyColumnsAreRefused(fields) ?? whyReplicaIsRefused(fields),
+    refusal: (fields) => whyColumnsAreRefused(fields) ?? whyReplicaIsRefused(fields) ?? whyDialectIsRefused(fields),
+    doubt: doubtOfDialect,
     setsLater: setAfterViewCreate,
   },
-  update: { refusal: whyColumnsAreRefused },
+  update: {
+    refusal: (next, live) =>
+      whyColumnsAreRefused(next) ?? (jsonEquals(next['view'], live['view']) ? null : whyDialectIsRefused(next)),
+  },
   lists: { derived: partitionColumns, columns: COLUMN_LISTS },
   requests: {
     additions: { schema: null },
@@ -229,6 +234,7 @@ const table = refine('bigquery.datasets.tables', {
       'externalDataConfiguration.connectionId': sameConnection,
       'biglakeConfiguration.connectionId': sameConnection,
     },
+    keptByPrune: { 'view.useLegacySql': true },
     // BigQuery returns this field as the table's own schema.
     notReturned: ['externalDataConfiguration.schema'],
   },
@@ -238,7 +244,7 @@ const table = refine('bigquery.datasets.tables', {
     'encryptionConfiguration.kmsKeyName': protects(),
   },
   deletion: { holdsData: true, storesNothing: storesNoRows },
-  fields: { 'view.useLegacySql': pinned(true), defaultRoundingMode: { inherited: true } },
+  fields: { 'view.useLegacySql': pinned(true), 'defaultRoundingMode **.roundingMode': { inherited: true } },
 });
 
 /** Without its location, Google finds only a job that ran in the US or the EU. */

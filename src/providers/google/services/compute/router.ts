@@ -83,6 +83,8 @@ const nat = refine('compute.routers.nats', {
   fields: {
     'enableDynamicPortAllocation enableEndpointIndependentMapping': { absent: ZERO },
     'logConfig.enable': { created: VARIES },
+    // Google lowers it from 120 to 30, region by region.
+    tcpTimeWaitTimeoutSec: { neverSent: true },
   },
 });
 

@@ -36,7 +36,7 @@ const alertPolicy = refine('monitoring.alertPolicies', {
   },
   lock: { per: 'projects' },
   dangers: { enabled: SWITCHED_OFF },
-  fields: { enabled: { omitsDefault: true } },
+  fields: { enabled: { omitsDefault: true }, '**.evaluationMissingData': { neverSent: true } },
 });
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);

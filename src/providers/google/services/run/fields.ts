@@ -26,6 +26,7 @@ export const RUN_FIELDS: FieldTable = {
   '**.resources': { absent: { cpuIdle: true, limits: LIMITS } },
   '**.limits.cpu': { absent: LIMITS.cpu, needsHolder: true, alwaysWritten: true },
   '**.limits.memory': { absent: LIMITS.memory, needsHolder: true, alwaysWritten: true },
+  '**.startupProbe **.livenessProbe **.readinessProbe': { isWhole: true },
   status: { outputOnly: true },
   'client clientVersion template.revision': { created: PICKED, moved: DEPLOYMENT },
   'startExecutionToken runExecutionToken spec.template.metadata.name': { moved: DEPLOYMENT },
@@ -33,6 +34,8 @@ export const RUN_FIELDS: FieldTable = {
 
 export const SERVICE_FIELDS: FieldTable = {
   '**.scaling **.minInstanceCount': { absent: ZERO },
+  // The region's quota decides.
+  '**.maxInstanceCount': { inherited: true },
   'scaling.scalingMode': { absent: 'AUTOMATIC' },
   // Among several containers, the one with a port gets the requests.
   '**.ports': {
