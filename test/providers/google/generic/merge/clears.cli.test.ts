@@ -135,8 +135,8 @@ describe.each(ORIGINS)('of a resource that was %s', (origin) => {
     ['sql', network({ ...PRIVATE, ipv4Enabled: false }), network(PRIVATE)],
   ] as const)('a dropped false whose default opens a %s stays', async (kind, fields, rest) => {
     const scene = await Scene.open(kind, fields, origin);
-    expect(await scene.apply(rest)).toEqual([]);
-    expect(codesIn(await scene.plan(rest))).toContain('FIELD_DROPPED');
+    expect(await scene.applyOpen(rest)).toEqual([]);
+    expect(codesIn(await scene.plan(rest))).toContain('EDIT_OPEN');
   });
 
   it('a null that opens access is a danger', async () => {
@@ -206,9 +206,9 @@ describe.each(ORIGINS)('of a resource that was %s', (origin) => {
 test('soft delete comes back only with the edit that removes its zero', async () => {
   const scene = await Scene.open('bucket', { softDeletePolicy: { retentionDurationSeconds: 0 } });
   await scene.apply({}, { dropped_fields: 'keep' });
-  expect(await scene.apply({})).toEqual([]);
+  expect(await scene.applyOpen({})).toEqual([]);
   expect((await scene.plan({})).diagnostics).toMatchObject([
-    { code: 'FIELD_DROPPED', hint: expect.stringMatching(/^An apply has kept it, so only null/) },
+    { code: 'EDIT_OPEN', hint: expect.stringMatching(/^An apply has kept it, so only null/) },
   ]);
   await scene.apply({ softDeletePolicy: null });
   expect(await scene.live('softDeletePolicy.retentionDurationSeconds')).toBe('604800');

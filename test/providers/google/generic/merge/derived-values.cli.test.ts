@@ -57,9 +57,10 @@ describe("a job's audience", () => {
 
   it('stays if a step has declared it, although it equals the old address', async () => {
     const { apply } = await open();
+    const keep = { dropped_fields: 'keep' };
     await apply(calling(OLD, { audience: OLD }));
-    await apply({ ...calling(OLD), description: 'later' });
-    expect((await apply(calling(NEW))).bodies).toMatchObject(sentWith(OLD));
+    await apply({ ...calling(OLD), description: 'later' }, keep);
+    expect((await apply(calling(NEW), keep)).bodies).toMatchObject(sentWith(OLD));
   });
 
   it('stays if it is under create_only', async () => {

@@ -45,7 +45,9 @@ test.each([
   { defaults: {}, step: CLEAR, change: 'update' },
   { defaults: CLEAR, step: { dropped_fields: 'keep' }, change: 'none' },
   { defaults: CLEAR, step: { create_only: ['invokerIamDisabled'] }, change: 'none' },
-  { defaults: {}, step: {}, change: 'none' },
+  { defaults: {}, step: {}, change: 'update' },
+  { defaults: { prune: false }, step: {}, change: 'none' },
+  { defaults: { ...CLEAR, prune: false }, step: {}, change: 'update' },
 ])(
   'with the defaults $defaults and the step $step, a reverted edit plans $change',
   async ({ defaults, step, change }) => {
@@ -57,15 +59,15 @@ test.each([
 
 test("it reaches a module's steps from beside use", async () => {
   write([PUBLIC], {}, 'm.yaml');
-  await apply([{ step: 'app', use: './m.yaml', ...CLEAR }], {});
+  await apply([{ step: 'app', use: './m.yaml', ...CLEAR }], { prune: false });
   write([WEB], {}, 'm.yaml');
   expect((await planned()).steps[0].change).toBe('update');
 });
 
-test('it clears the field, and names a leftover grant with the command that revokes it', async () => {
+test('beside prune: false, it clears the field, and names a leftover grant with the command that revokes it', async () => {
   const input = { resource: '{{ steps.web.resource }}', role: 'roles/run.invoker', member: 'allUsers' };
   await apply([PUBLIC, { step: 'open', action: 'google.iam.bindings.ensure', input }]);
-  for (const report of await apply([WEB])) {
+  for (const report of await apply([WEB], { ...CLEAR, prune: false })) {
     expect(report?.match(/--prune/g)).toHaveLength(1);
     expect(report).toMatch(/allUsers.*infra plan p\.yaml [^\n]*--prune/s);
   }
@@ -90,8 +92,8 @@ test('another value is one error', async () => {
   expect((await planned()).diagnostics).toMatchObject([{ detail: expect.stringMatching(/keep.*clear/) }]);
 });
 
-test('init writes it, and its plan is for dev', async () => {
+test('init does not need it, and its plan is for dev', async () => {
   await runInfra(['init'], { cwd });
-  expect(readFileSync(join(cwd, 'playbook.yaml'), 'utf8')).toContain('dropped_fields: clear');
+  expect(readFileSync(join(cwd, 'playbook.yaml'), 'utf8')).not.toContain('dropped_fields');
   expect(JSON.parse((await infra('plan --format json')).stdout).stacks).toEqual(['dev']);
 });

@@ -94,7 +94,7 @@ describe('an empty object', () => {
   });
 });
 
-it('--prune clears an optional object whose members are required', async () => {
+it('an apply clears an optional object whose members are required', async () => {
   const cloud = await openProject();
   const name = `${PROJECT}/instances/main`;
   const instance = (size: object) => [
@@ -110,8 +110,8 @@ it('--prune clears an optional object whose members are required', async () => {
     autoscalingTargets: { storageUtilizationPercent: 90 },
   };
   await applySteps(cloud, instance({ autoscalingConfig }));
-  expect(await planned(cloud, instance({ nodeCount: 2 }))).toContain('FIELD_DROPPED');
-  await cloud.converge('--prune');
+  expect(await planned(cloud, instance({ nodeCount: 2 }))).toEqual(['update']);
+  await cloud.converge();
   const live = await cloud.outOfBand('GET', `/v1/${name}`, undefined, 'spanner');
   expect(live).toMatchObject({ nodeCount: 2 });
   expect(live).not.toHaveProperty('autoscalingConfig');

@@ -153,7 +153,7 @@ test('a declared object keeps a protection that Google has given', async () => {
   const path = 'config.shieldedInstanceConfig';
   const secure = { config: { shieldedInstanceConfig: { enableSecureBoot: true } } };
   const { step } = await play(KINDS.pool, {}, secure);
-  expect(step.leaves?.map((leaf) => leaf.path)).toEqual([`${path}.enableSecureBoot`]);
+  expect(step).toMatchObject({ leaves: [{ path: `${path}.enableSecureBoot` }] });
 });
 
 test.each([

@@ -3,11 +3,13 @@ import { expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import { applySteps, openProject } from '../../../../support/cloud/resources.ts';
 import { runPlan, topic } from '../../support/topic.ts';
 
-it('names a dropped field in every plan and drift, until a prune clears it', async () => {
+const KEEP = { dropped_fields: 'keep' };
+
+it('names a kept field in every plan and drift, until a prune clears it', async () => {
   const cloud = await openProject();
   await applySteps(cloud, topic({ messageRetentionDuration: '900s' }));
-  await applySteps(cloud, topic());
-  await applySteps(cloud, topic({ labels: { a: 'b' } }));
+  await applySteps(cloud, topic(), KEEP);
+  await applySteps(cloud, topic({ labels: { a: 'b' } }), KEEP);
   const dropped = [{ path: 'messageRetentionDuration', actual: '900s' }];
   expect(JSON.parse((await runPlan(cloud, '--format', 'json')).stdout).steps[0].dropped).toEqual(dropped);
   expect(JSON.parse((await cloud.drift('--format', 'json')).stdout).resources[0].dropped).toEqual(dropped);
@@ -25,7 +27,7 @@ it('tells a cleared field once, and names no --prune, under dropped_fields: clea
   const cloud = await openProject();
   const [clear, storage] = [{ dropped_fields: 'clear' }, { allowedPersistenceRegions: ['europe-west1'] }];
   await applySteps(cloud, topic({ kmsKeyName: 'key', messageStoragePolicy: storage }));
-  await applySteps(cloud, topic());
+  await applySteps(cloud, topic(), KEEP);
   cloud.write({ steps: topic(), defaults: { stack: 'prod', ...clear } });
   const [planned, drifted] = [(await runPlan(cloud)).stdout, (await cloud.drift()).stdout];
   expect(planned.match(/messageStoragePolicy/g)).toHaveLength(1);

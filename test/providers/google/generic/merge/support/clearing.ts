@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { valueAt } from '../../../../../../src/core/value-paths.ts';
 import { type Json, objectOf } from '../../../../../../src/core/values/value.ts';
-import { type Cloud, codesOf, stepAt } from '../../../../../support/cloud/google.ts';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../../../../support/cloud/google.ts';
 import { google } from '../../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../../support/cloud/resources.ts';
 import { adopt } from '../../../../../support/scenes/watching.ts';
@@ -121,6 +121,14 @@ export class Scene {
   async apply(fields: object, keys = {}): Promise<readonly unknown[]> {
     const { writes } = await applySteps(this.cloud, this.#steps(fields, keys), CLEAR);
     return writes.map(({ body }) => body);
+  }
+
+  /** Applies an edit that stays open. Returns the bodies of the writes. */
+  async applyOpen(fields: object): Promise<readonly unknown[]> {
+    this.edit(fields);
+    this.cloud.resetRequests();
+    expectExit(await this.cloud.converge(), 2);
+    return this.cloud.emulator.requests.filter(({ method }) => method !== 'GET').map(({ body }) => body);
   }
 
   async live(path: string): Promise<Json | undefined> {
