@@ -94,11 +94,11 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
 
 /**
  * Whether an advised plan can do without `--prune`. Another stack is taken to have the default too. A run that was given
- * the flag may need it for its leftovers.
+ * the flag may need it for its leftovers, and `orphans` advises it only for those.
  */
-function prunesAnyway({ loaded, flags }: HintContext, isOfPlaybook: boolean): boolean {
+function prunesAnyway({ loaded, flags, command }: HintContext, isOfPlaybook: boolean): boolean {
   const { prune, byDefault } = loaded?.playbook ?? {};
-  return byDefault === 'prunes' ? flags.prune === undefined : isOfPlaybook && prune === true;
+  return byDefault === 'prunes' ? flags.prune === undefined && command !== 'orphans' : isOfPlaybook && prune === true;
 }
 
 const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--env', '--all'];

@@ -254,6 +254,7 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
 /** For a resource that is held only because neither a flag nor a key has asked for its prune. */
 function wayPastDefault({ key }: Phrase, { ports }: Planning, { stack, step }: PreparedStep): Hint | undefined {
   if (key === 'leftover') return `To delete it, plan with --prune, or ${LIST_IT}.`;
+  if (key === 'first_apply') return 'Apply this plan. The next one deletes it, because unprotect lists it.';
   if (key === 'not_enforcing') return 'To delete it, plan with --prune.';
   if (key === 'broken_playbook') return 'To delete it, fix that playbook.';
   if (key !== 'unseen_playbook') return undefined;

@@ -2,7 +2,7 @@
 // declares is a leftover: somebody may have left it on purpose, so it is held until they decide.
 
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { claimsOn, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import { claimsOn, type Owned, type OwnershipModel, stackName } from '../../core/log/fold.ts';
 import { type LeftoversRow, leftoversOf, type StackRow } from '../../core/log/stack-rows.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
@@ -27,7 +27,7 @@ interface PlainPlan extends Pick<Planning, 'stackRows'>, Pick<GivenPlaybooks, 'p
 
 /** Without a row, nothing tells what an earlier release or `exec` has left, so every resource is a leftover. */
 function isLeftover(rows: readonly StackRow[], owned: Owned, { name }: Playbook): boolean {
-  return owned.isAdoption === true || (leftoversOf(rows, owned.stack, name)?.has(owned.urn) ?? true);
+  return leftoversOf(rows, owned.stack, name)?.has(owned.urn) ?? true;
 }
 
 /** Returns a function that says why the default does not prune an undeclared resource of a playbook. Else null. */
@@ -55,8 +55,11 @@ export function heldByDefault(context: Planning, { selected, errors }: Undeclare
   const whyHeld = holdsOfDefault({ ports, model: ownership.model, stackRows, playbooks: [playbook], options, errors });
   const isListed = listedInUnprotect(context);
   const holds = selected.flatMap((owned) => {
-    const why = defaultFor(prepared, owned) && whyHeld(owned, playbookOf(prepared, owned));
-    return why == null || (why.key === 'leftover' && isListed(owned)) ? [] : [[owned.urn, why] as const];
+    const own = playbookOf(prepared, owned);
+    const why = defaultFor(prepared, owned) && whyHeld(owned, own);
+    if (why?.key !== 'leftover' || !isListed(owned)) return why == null ? [] : [[owned.urn, why] as const];
+    // An entry may be from a release in which it deleted nothing without `--prune`.
+    return leftoversOf(stackRows, owned.stack, own.name) ? [] : [[owned.urn, phrase('first_apply')] as const];
   });
   return new Map(holds);
 }
@@ -70,22 +73,36 @@ export function prunesWithoutFlag(plan: PlainPlan, undeclared: readonly Owned[])
   });
 }
 
-/** A row for each `infra/v1` playbook and stack of the run that has none yet, or whose leftovers change. */
+/**
+ * A row for each `infra/v1` playbook and stack of the run whose leftovers change, or that has none yet. Only an apply
+ * writes the first, because no other verb searches for the `undeclared` resources.
+ */
 export function leftoversRows(context: Planning, undeclared: readonly Owned[], runs: readonly StepRun[]) {
   const { prepared, ownership, stackRows } = context;
-  if (!isConverging(prepared)) return [];
-  const ensured = runs.flatMap((run) => (run.kind === 'ensure' ? { run, owned: ownEntry(run) } : []));
-  const reported = ensured.flatMap(({ run, owned }) => (run.item.reconcile === 'report' ? (owned ?? []) : []));
-  const enforced = ensured.flatMap(({ run, owned }) => (run.item.reconcile === 'enforce' ? [run.urn, owned?.urn] : []));
-  const pruned = runs.flatMap((run) => (run.item.isPruned && hasPendingWrite(run) ? run.address : []));
-  const ended = new Set([...enforced, ...pruned]);
+  const isEnforced = ({ item }: StepRun) => isConverging(prepared) && item.reconcile === 'enforce' && !item.step.dryRun;
+  const ensured = runs.filter(({ kind }) => kind === 'ensure');
+  const ended = new Set([
+    ...ensured.filter(isEnforced).flatMap((run) => [run.urn, ownEntry(run)?.urn]),
+    ...runs.filter((run) => run.item.isPruned && hasPendingWrite(run)).map(({ address }) => address),
+  ]);
+  const unenforced = ensured
+    .filter((run) => !isEnforced(run) && (isConverging(prepared) || run.facts.length > 0))
+    .flatMap((run) => {
+      const urn = ownEntry(run)?.urn ?? run.facts[0]?.urn;
+      return urn === undefined ? [] : { urn, stack: stackName(run.stack), playbook: run.item.playbook };
+    });
   const rowOf = (playbook: Playbook, stack: string): readonly LeftoversRow[] => {
     const logged = leftoversOf(stackRows, stack, playbook.name);
-    const isOwn = (owned: Owned) => owned.stack === stack && playbookOf(prepared, owned) === playbook;
-    const left = undeclared.filter((owned) => logged === undefined || !isPruning(prepared, owned));
+    if (logged === undefined && !isConverging(prepared)) return [];
+    const left =
+      logged === undefined
+        ? [...undeclared, ...ownership.model.owned.values().filter(({ isAdoption }) => isAdoption)]
+        : undeclared.filter((owned) => !isPruning(prepared, owned));
+    const added = [...left, ...unenforced].filter(
+      (one) => one.stack === stack && playbookOf(prepared, one) === playbook,
+    );
     const earlier = [...(logged ?? [])].filter((urn) => ownership.entryOf(urn, stack)?.stack === stack);
-    const all = new Set([...earlier, ...[...left, ...reported].filter(isOwn).map(({ urn }) => urn)]);
-    const urns = [...all.difference(ended)].sort();
+    const urns = [...new Set([...earlier, ...added.map(({ urn }) => urn)]).difference(ended)].sort();
     const isLogged = logged !== undefined && jsonEquals(urns, [...logged]);
     return isLogged ? [] : [{ type: 'stack.leftovers', stack, playbook: playbook.name, urns }];
   };
