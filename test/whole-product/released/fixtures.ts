@@ -12,6 +12,8 @@ interface Fixture {
   readonly drifted?: readonly string[];
   /** The same with an open edit, for which the apply exits with 2 too. */
   readonly open?: readonly string[];
+  /** Those of the above that have leftovers, which the plan holds. */
+  readonly holding?: readonly string[];
   /** Their log has a secret in clear, so their first plan has a fact to record. */
   readonly inClear?: readonly string[];
 }
@@ -22,7 +24,7 @@ function inEach(releases: string, folder: string, fixture: Fixture): Readonly<Re
   return Object.fromEntries(releases.split(' ').map((release) => [release + folder, fixture]));
 }
 
-const KEPT = { settled: stacks('app cleared reader env yc'), open: stacks('open') };
+const KEPT = { settled: stacks('reader env yc'), open: stacks('app cleared open'), holding: stacks('app yc') };
 
 /** By folder of fixtures/released. A stack that is missing here has a pending edit in its files, or in its cloud. */
 export const FIXTURES: Readonly<Record<string, Fixture>> = {
@@ -31,7 +33,10 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   ...inEach('0.3.0 0.4.0 0.5.0 0.6.0 0.7.0', '/modules', { settled: ['modules.yaml --prune', 'machine.yaml --prune'] }),
   ...inEach('0.3.0 0.4.0', '/team', { settled: ['org.yaml', 'shop.yaml'] }),
   ...inEach('0.5.0 0.6.0 0.7.0 0.10.0', '/team', { settled: ['org.yaml', 'shop.yaml', 'data.yaml'] }),
-  ...inEach('0.4.0 0.5.0 0.6.0 0.7.0', '/stacks', { settled: stacks('base dev pr-11 pr-12 yc yc-pr-12') }),
+  ...inEach('0.4.0 0.5.0 0.6.0 0.7.0', '/stacks', {
+    settled: stacks('base dev pr-11 pr-12 yc yc-pr-12'),
+    holding: stacks('pr-11'),
+  }),
   ...inEach('0.5.0 0.6.0 0.7.0', '/access', { settled: stacks('yc') }),
   ...inEach('0.6.0 0.7.0', '/joined', { settled: stacks('org app') }),
   '0.7.0/staged': { settled: stacks('old') },
@@ -41,7 +46,7 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   '0.11.0/zoned': { settled: stacks('yc') },
   '0.12.0/priced': { settled: stacks('yc') },
   '0.13.0/embedded': { settled: stacks('app') },
-  '0.13.0/freed': { settled: stacks('listed yc') },
+  '0.13.0/freed': {},
   '0.14.0/newer': { settled: stacks('yc'), drifted: stacks('app') },
   '0.15.0/accepted': {},
   '0.15.0/passwords': { settled: ['shop.yaml'] },
