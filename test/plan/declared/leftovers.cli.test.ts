@@ -168,7 +168,7 @@ describe('beside another playbook of the stack', () => {
   test('the prune waits until infra.yaml lists that', async () => {
     const cloud = await withSibling();
     expect(await apply(cloud)).toEqual(OTHERS_GO_ON);
-    expect(await flagIn(cloud)).toEqual([true, true]);
+    expect((await cloud.drift()).stdout).toContain('--prune');
     const [detail, hint] = ['the playbook jobs may declare it', 'infra.yaml'].map(expect.stringContaining);
     expect(await heldIn(cloud)).toMatchObject([{ detail, hint }]);
     cloud.writeText('infra.yaml', LISTING);

@@ -14,6 +14,8 @@ interface Fixture {
   readonly open?: readonly string[];
   /** Those of the above that have leftovers, which the plan holds. */
   readonly holding?: readonly string[];
+  /** Settled, but for a field that their release has kept. Their first apply records it as an open edit. */
+  readonly keeping?: readonly string[];
   /** Their log has a secret in clear, so their first plan has a fact to record. */
   readonly inClear?: readonly string[];
 }
@@ -24,7 +26,12 @@ function inEach(releases: string, folder: string, fixture: Fixture): Readonly<Re
   return Object.fromEntries(releases.split(' ').map((release) => [release + folder, fixture]));
 }
 
-const KEPT = { settled: stacks('reader env yc'), open: stacks('app cleared open'), holding: stacks('app yc') };
+const KEPT = {
+  settled: stacks('app cleared reader env yc'),
+  open: stacks('open'),
+  keeping: stacks('app cleared'),
+  holding: stacks('app yc'),
+};
 
 /** By folder of fixtures/released. A stack that is missing here has a pending edit in its files, or in its cloud. */
 export const FIXTURES: Readonly<Record<string, Fixture>> = {
@@ -58,6 +65,6 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   '0.18.0/kept': KEPT,
   '0.18.0/team': { ...KEPT, settled: [...KEPT.settled, 'topics.yaml --stack topics --set count=50'] },
   '0.18.0/literals': { settled: stacks('app'), inClear: stacks('app') },
-  '0.18.0/killed-google': { settled: ['google.yaml'] },
+  '0.18.0/killed-google': { settled: ['google.yaml'], holding: ['google.yaml'] },
   '0.18.0/killed-yc': {},
 };
