@@ -55,7 +55,12 @@ export async function isEdited(
       const isIgnored = Object.hasOwn(ignoredLabels, field) ? ignoredLabels[field] : undefined;
       return isIgnored && isMap(value) ? omit(value, Object.keys(value).filter(isIgnored)) : value;
     });
-  const differs = (values: ValueObject) => !hasMembers(compared(values), display(compared(applied)));
+  // A fact keeps the empty map of a field that is reset at each apply.
+  const settable = Object.keys(applied).filter(
+    (field) => declaration.fields[field] === 'mutable' && !jsonEquals(applied[field], {}),
+  );
+  const differs = (values: ValueObject) =>
+    !hasMembers(compared(values), display(compared(applied))) || settable.some((field) => !(field in values));
 
   const desired = isKnown(declaration.desired)
     ? declaration.desired

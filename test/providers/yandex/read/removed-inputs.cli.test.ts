@@ -110,6 +110,17 @@ test("a cleared input is nobody's afterwards, and its live value was in the dige
   expect(await changes(cloud)).toEqual({});
 });
 
+test('drift says that the plan which undoes a change also has the removal', async () => {
+  const cloud = await openServices(database({ description: 'Ours', throttling_rcu: 0 }), FAST);
+  await cloud.yc('ydb', 'database', 'update', '--name', 'orders', '--description', 'Theirs');
+  const adviceFor = async (input: object) => {
+    declareServices(cloud, database({ description: 'Ours', ...input }));
+    return (await cloud.drift()).stdout;
+  };
+  expect(await adviceFor({ throttling_rcu: 0 })).not.toMatch(/edit/);
+  expect(await adviceFor({})).toBe(await adviceFor({ throttling_rcu: 5 }));
+});
+
 test('a removed default is neither sent nor named', async () => {
   const cloud = await afterEdit(database({ storage_size_gib: 50, deletion_protection: false }), database({}));
   expect(await warnings(cloud)).toEqual([]);
@@ -239,8 +250,17 @@ test('a yc that ignores the empty value ends the step as uncertain', async () =>
   expectExit(await cloud.converge(), 7);
 });
 
-describe('on a log of 0.18.0', () => {
-  test('the inputs that it dropped stay forgotten', async () => {
+describe('on a released log', () => {
+  test('the first apply sends nothing for a removal, and holds it until it has a value', async () => {
+    const { carryOut, edit } = await openLeft('0.17.0/reverted');
+    edit('yc.yaml', (text) => text.replace(/conn_limit: .*/, '# no limit'));
+    for (const _ of [1, 2]) expect(await carryOut('plan --stack yc')).toMatchObject({ code: 2, writes: [] });
+    edit('yc.yaml', (text) => text.replace('# no limit', 'conn_limit: 50'));
+    const writes = [expect.stringContaining('--conn-limit 50')];
+    expect(await carryOut('plan --stack yc')).toMatchObject({ code: 0, writes });
+  });
+
+  test('the inputs that its release dropped stay forgotten', async () => {
     const { carryOut } = await openLeft('0.18.0/kept');
     for (const _ of [1, 2]) {
       const { writes, document } = await carryOut('plan --stack yc --target account --target key');
