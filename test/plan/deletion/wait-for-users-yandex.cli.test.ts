@@ -17,7 +17,7 @@ const ROUTED = only(MACHINE, 'net', 'gateway', 'routes', 'other', 'sub');
 const rerouted = (sub: object) =>
   edited(only(MACHINE, 'net', 'other', 'sub'), { sub: { route_table_dependency: undefined, ...sub } });
 
-test.each([{ route_table_id: '' }, { route_table_dependency: 'other' }])(
+test.each([{}, { route_table_id: '' }, { route_table_dependency: 'other' }])(
   'a route table goes in the apply that gives its subnet %j',
   async (sub) => {
     const cloud = await openServices(ROUTED);
@@ -30,6 +30,8 @@ test.each([{ route_table_id: '' }, { route_table_dependency: 'other' }])(
 
 test('a route table stays if the update of its subnet leaves it attached', async () => {
   const cloud = await openServices(ROUTED);
+  declareServices(cloud, edited(ROUTED, { sub: { route_table_dependency: undefined } }));
+  await cloud.applied('--no-prune');
   declareServices(cloud, rerouted({ description: 'New' }));
   expect((await cloud.plan('--prune')).plan.summary).toMatchObject({ update: 1, delete: 0 });
 });

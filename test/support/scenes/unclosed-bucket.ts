@@ -64,7 +64,9 @@ export const ON_YANDEX: OpenEditScene = {
       ...(!isEdited && { acl: 'public-read-write' }),
       ...(isVersioned && { versioning: 'enabled' }),
     };
-    declareServices(cloud as YcCloud, { site: ['storage.bucket', input, { protect: false, ...keys }] });
+    // The step opts out of the clear, and a public ACL that stays is an open edit all the same.
+    const keeping = { protect: false, dropped_fields: 'keep', ...keys };
+    declareServices(cloud as YcCloud, { site: ['storage.bucket', input, keeping] });
   },
   opening: () => copying(() => withSite(ON_YANDEX, openYcWithKnobs())),
 };

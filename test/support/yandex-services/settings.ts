@@ -87,7 +87,7 @@ export const COMMON: Steps = edited(
 );
 
 export const COMMON_EDITS = {
-  sub: { dhcp_options: { domain_name_servers: ['10.0.0.2'] } },
+  sub: { dhcp_options: { domain_name: 'shop.internal', ntp_servers: ['10.0.0.9'], domain_name_servers: ['10.0.0.2'] } },
   pg: { datalens_access: false, maintenance_window: {}, performance_diagnostics: { enabled: false } },
   function: { tags: [] },
   nodes: { node_labels: { tier: 'db' }, ssh_username: 'bob' },

@@ -62,7 +62,7 @@ describe("a database user's permissions", () => {
     test('revoke what the stack once applied, also after further edits, and name the others', async () => {
       const cloud = await standing();
       declareServices(cloud, withList());
-      await cloud.applied();
+      await cloud.applied('--no-prune');
       const { id } = theOne(cloud, 'managed-postgresql cluster');
       await cloud.yc(
         ...`managed-postgresql user update analyst --cluster-id ${id} --permissions shop,salaries`.split(' '),
@@ -81,7 +81,7 @@ describe("a database user's permissions", () => {
     test('send nothing and name nothing if the list returns as it was', async () => {
       const cloud = await standing();
       declareServices(cloud, withList());
-      await cloud.applied();
+      await cloud.applied('--no-prune');
       declareServices(cloud, steps);
       expect(await changes(cloud)).toEqual({});
       expect(await staying(cloud)).toEqual([]);

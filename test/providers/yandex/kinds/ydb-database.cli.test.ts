@@ -78,7 +78,7 @@ test.each([false, true])('an edit of one limit keeps the others (other responses
   expect(limitsOf(cloud)).toEqual(kept);
   for (const input of [{ throttling_rcu: 30 }, { storage_size_gib: 2 }]) {
     declareServices(cloud, alone(input));
-    await cloud.applied();
+    await cloud.applied('--no-prune');
   }
   expect(limitsOf(cloud)).toEqual({ ...kept, enable_throttling_rcu_limit: true, storage_size_limit: String(2 * GIB) });
 });
