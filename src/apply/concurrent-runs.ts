@@ -80,8 +80,9 @@ export class Races {
     const names = () => this.#namesOf(fact);
     if (saysGone(fact))
       return stale(this.#claims.find(names), () => 'has taken ownership of this resource since the plan');
-    // If two stacks left a resource to each other, nobody would own it.
-    const left = fact.shared === true && fact.forgotten === true ? this.#releases.find(names) : undefined;
+    // If two stacks left a resource to each other, nobody would own it. An enabled API needs no owner.
+    const needsOwner = !this.#ownership.hasTrait(placed(fact), 'staysEnabled');
+    const left = needsOwner && fact.shared === true && fact.forgotten === true ? this.#releases.find(names) : undefined;
     return stale(left, () => 'has stopped managing this resource since the plan');
   }
 

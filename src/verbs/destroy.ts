@@ -12,6 +12,7 @@ import type { Ownership, ResourceKey } from '../ownership/identity/resource-inde
 import { coversLoop, whyOtherName } from '../ownership/identity/shifted-loops.ts';
 import { isRecordOf } from '../ownership/identity/step-records.ts';
 import type { Candidate, Container, Deletion } from '../ownership/protection/deletion-candidates.ts';
+import { staysEnabled } from '../ownership/protection/enabled-apis.ts';
 import { readLiveGuards } from '../ownership/protection/live-protection.ts';
 import { codeOf, type Reason } from '../ownership/protection/retention-reason.ts';
 import { Containment } from '../ownership/uses/containment.ts';
@@ -21,7 +22,7 @@ import { wayPast } from '../plan/advice/past-protection.ts';
 import type { Planning } from '../plan/context.ts';
 import { liveStepsOf, readAsDeclared } from '../plan/decide/read-without-planning.ts';
 import { declaredAlong } from '../plan/declared/in-cascading-deletes.ts';
-import { type DeletionPlan, verdictOf } from '../plan/deletion/deletion-planner.ts';
+import { API_LEFT_ALONE, type DeletionPlan, verdictOf } from '../plan/deletion/deletion-planner.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
 import { entriesThatDontHelp, listedInUnprotect } from '../plan/deletion/unprotect-entries.ts';
@@ -204,7 +205,9 @@ interface Findings {
 function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Teardown, 'held' | 'verdict'> {
   const { all, plan, blocked, settled } = findings;
   const outcome = plan.outcomes.get(one.item.step.address);
-  if (blocked !== undefined && isForeign(one)) return { verdict: blocked };
+  const ofPlaybook = { owned: one.item.spec, isOfNoetl: isOfNoetl([planning.prepared.playbook], one.item) };
+  const leftAlone = staysEnabled({ ...planning, way: 'destroy' }, ofPlaybook) ? API_LEFT_ALONE : null;
+  if (blocked !== undefined && isForeign(one)) return { verdict: leftAlone ?? blocked };
   if (settled?.verdict === 'unresolved' || settled?.verdict === 'pending') return { verdict: unowned(one) };
   if (outcome?.kind === 'keep') {
     const { why, kind } = outcome.reason;
@@ -217,12 +220,12 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
     const isProtected = kind === 'protected';
     const remedy = isProtected && outcome.reason.withConsent === undefined ? past?.remedy : undefined;
     const held = { reason: 'retained', why, isProtected, remedy, ...offerIn(outcome.reason, planning, item) } as const;
-    return { held, verdict: { kind: 'kept', ...(remark && { why: remark }) } };
+    return { held, verdict: { kind: 'kept', onlyEndsClaim: outcome.onlyEndsClaim, ...(remark && { why: remark }) } };
   }
   if (one.verdict !== null) return { verdict: one.verdict };
   if (outcome === undefined) {
     const container = plan.cascadingDeleteAmong(containersOf(one, all), one.item.spec) ?? holderOfPart(one, findings);
-    return { verdict: container === undefined ? unowned(one) : { kind: 'within', container } };
+    return { verdict: container === undefined ? (leftAlone ?? unowned(one)) : { kind: 'within', container } };
   }
   const isRemoved = outcome.kind === 'delete' || outcome.kind === 'within';
   return { verdict: isRemoved && blocked !== undefined ? blocked : verdictOf(outcome) };

@@ -199,6 +199,10 @@ export const REFUSALS = {
     'Another stack needs this stack',
     "Another stack reads this stack's outputs (`needs` in infra.yaml), directly or through a third stack, and still owns resources. So `destroy` deletes nothing in this stack.",
   ),
+  API_NOT_DISABLED: note(
+    'The API is not disabled',
+    'A prune, `destroy` or clean-up never disables an API, because a service that infra does not manage may need it. A prune or `destroy` only stops managing it.',
+  ),
   STILL_OWNED: warn(
     'This destroy leaves a resource behind',
     'The stack owns the resource, or an interrupted run was creating it, but this `destroy` does not delete it. For example, you have removed its step, and did not pass `--prune`. `destroy` will exit 2.',

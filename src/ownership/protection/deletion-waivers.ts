@@ -28,7 +28,9 @@ export type Rule =
   /** A resource that can't or must not be removed alone goes with its container: see implicit-grants.ts. */
   | 'implicitGrants'
   /** The contents of a project need no request if the project is deleted. */
-  | 'contentsGoAlong';
+  | 'contentsGoAlong'
+  /** An enabled API stays so, and the stack only gives up its claim. */
+  | 'staysEnabled';
 
 const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
   destroy: ['needsOfStrangers', 'openEdits'],
@@ -40,7 +42,7 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'needsOfStrangers',
     'contentsGoAlong',
   ],
-  'named orphan': ['claim', 'openEdits'],
+  'named orphan': ['claim', 'openEdits', 'staysEnabled'],
   // Any resource inside it or using it forbids a replacement, which is stricter than `needsOfStrangers`.
   replacement: [
     'everyUse',
@@ -50,6 +52,7 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'openEdits',
     'implicitGrants',
     'contentsGoAlong',
+    'staysEnabled',
   ],
   // It has no plan in which to name another stack's user beforehand, so it does not waive `needsOfStrangers`.
   rollback: [
@@ -60,6 +63,7 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'otherPlaybooks',
     'implicitGrants',
     'contentsGoAlong',
+    'staysEnabled',
   ],
   'delete step': [
     'claim',
@@ -69,6 +73,7 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'openEdits',
     'implicitGrants',
     'contentsGoAlong',
+    'staysEnabled',
   ],
 };
 

@@ -9,6 +9,7 @@ import { contentsAtAnyDepth } from '../uses/containment.ts';
 import { KEPT_NEEDS, RUNS_ON, type User } from '../uses/use-graph.ts';
 import type { Candidate, Leftover, Related } from './deletion-candidates.ts';
 import { type Rule, waives } from './deletion-waivers.ts';
+import { staysEnabled } from './enabled-apis.ts';
 import { Sweep } from './mark-and-sweep.ts';
 import { neededByOpenEdits } from './needed-by-open-edits.ts';
 import { needsOfOldMachines } from './old-machines-firewall-rules.ts';
@@ -473,7 +474,10 @@ class DeletionRules {
   #staysAsFound(owned: Owned): boolean {
     const { way, ownership, found } = this.#deletion;
     if (found === 'delete' || waives(way, 'claim')) return false;
-    return !isMade(owned) && !this.#implicitGrants.has(ownership.keyOf(owned.urn));
+    const key = ownership.keyOf(owned.urn);
+    const candidate = this.#candidates.get(key);
+    if (candidate !== undefined && staysEnabled(this.#deletion, candidate)) return false;
+    return !isMade(owned) && !this.#implicitGrants.has(key);
   }
 
   /** The owned resources that are neither candidates nor excluded, and that no step of the run moves or deletes. */

@@ -13,6 +13,7 @@ export function newTitle({ item, change, diff, desired, live }: DecidedStep) {
 }
 
 export function wordsOf(run: DecidedStep): Words | undefined {
-  const [{ words }, title] = [run.item.spec, newTitle(run)];
+  const [{ words }, { verdict }, title] = [run.item.spec, run.item, newTitle(run)];
+  if (words && verdict?.kind === 'kept' && verdict.onlyEndsClaim) return { ...words, verbs: ['enable', 'release'] };
   return words && title ? { ...words, rename: { from: title.from, to: title.to } } : words;
 }

@@ -57,6 +57,8 @@ export function heldByDefault(context: Planning, { selected, errors }: Undeclare
   const holds = selected.flatMap((owned) => {
     const own = playbookOf(prepared, owned);
     const why = defaultFor(prepared, owned) && whyHeld(owned, own);
+    // The prune of an API only ends its claim.
+    if (why?.key === 'leftover' && ownership.hasTrait(owned, 'staysEnabled')) return [];
     if (why?.key !== 'leftover' || !isListed(owned)) return why == null ? [] : [[owned.urn, why] as const];
     // An entry may be from a release in which it deleted nothing without `--prune`.
     return leftoversOf(stackRows, owned.stack, own.name) ? [] : [[owned.urn, phrase('first_apply')] as const];
@@ -83,7 +85,9 @@ export function leftoversRows(context: Planning, undeclared: readonly Owned[], r
   const ensured = runs.filter(({ kind }) => kind === 'ensure');
   const ended = new Set([
     ...ensured.filter(isEnforced).flatMap((run) => [run.urn, ownEntry(run)?.urn]),
-    ...runs.filter((run) => run.item.isPruned && hasPendingWrite(run)).map(({ address }) => address),
+    ...runs
+      .filter((run) => run.item.isPruned && (hasPendingWrite(run) || run.record === 'release'))
+      .map(({ address }) => address),
   ]);
   const unenforced = ensured
     .filter((run) => !isEnforced(run) && (isConverging(prepared) || run.facts.length > 0))

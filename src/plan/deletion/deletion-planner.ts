@@ -1,15 +1,16 @@
 // The one planner of deletions. `destroy`, `--prune`, a clean-up, a delete step, a replacement and a rollback only
 // choose its candidates. The rules that keep a candidate are in ownership/protection/retention.ts.
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
-import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/already-deleted.ts';
+import { isGone, type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/already-deleted.ts';
 import { CascadingDeletes } from '../../ownership/cascading-deletes.ts';
 import { leftToOthersNote, underEachUrn } from '../../ownership/claims.ts';
 import type { ResourceKey } from '../../ownership/identity/resource-index.ts';
-import type { Candidate, Container, Deletion } from '../../ownership/protection/deletion-candidates.ts';
+import type { Candidate, Container, Deletion, Related } from '../../ownership/protection/deletion-candidates.ts';
 import { waives } from '../../ownership/protection/deletion-waivers.ts';
+import { keepsClaim, staysEnabled } from '../../ownership/protection/enabled-apis.ts';
 import { appliedProtect } from '../../ownership/protection/protection.ts';
 import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import { Containment } from '../../ownership/uses/containment.ts';
@@ -22,7 +23,8 @@ export type Outcome =
   | { readonly kind: 'delete' }
   /** The resource needs no request, because the delete of `container` deletes it too. */
   | { readonly kind: 'within'; readonly container: string }
-  | { readonly kind: 'keep'; readonly reason: Reason }
+  /** With `onlyEndsClaim`, the resource would not be deleted without that reason either. */
+  | { readonly kind: 'keep'; readonly reason: Reason; readonly onlyEndsClaim?: boolean }
   /** The resource stays, and the stack gives up its `claims` on it. */
   | { readonly kind: 'release'; readonly why: Phrase; readonly claims: readonly Owned[] }
   /** A rule would keep the resource, but a read has shown that it no longer exists. */
@@ -59,7 +61,14 @@ export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promi
   const rank = new Map([...remaining.retained.keys()].map((key, index) => [key, index]));
   const rankOf = (candidate: Candidate) => rank.get(keyOf(candidate)) ?? rank.size;
   const candidates = deletion.candidates.toSorted((one, other) => rankOf(one) - rankOf(other));
-  const outcomes = new Map(candidates.map((one) => [one.name, outcomeOf(one, deletion, remaining, cascades)]));
+  const outcomes = new Map(candidates.map((one) => [one.name, outcomeOf(one, related, remaining, cascades)]));
+  // A report must not call an API enabled that somebody has disabled.
+  const enabled = candidates.filter(({ name }) => deletion.way !== 'clean-up' && isLeftEnabled(outcomes.get(name)));
+  await Promise.all(
+    enabled.map(async ({ name, owned }) => {
+      if (isGone({ owned, seen: (await read?.(owned)) ?? null })) outcomes.set(name, { kind: 'gone' });
+    }),
+  );
   return {
     outcomes,
     gone: remaining.gone,
@@ -86,32 +95,51 @@ export async function enterCandidates(
     );
 }
 
-function outcomeOf(
-  candidate: Candidate,
-  deletion: Deletion,
-  remaining: Remaining,
-  cascades: CascadingDeletes,
-): Outcome {
+function outcomeOf(candidate: Candidate, deletion: Related, remaining: Remaining, cascades: CascadingDeletes): Outcome {
   const { ownership, found } = deletion;
   const { owned, isLeft } = candidate;
   const key = ownership.keyOf(owned.urn);
   const reason = remaining.retained.get(key);
   if (reason?.kind === 'shared')
     return { kind: 'release', why: reason.why, claims: isLeft ? [] : underEachUrn(ownership, owned) };
-  if (reason !== undefined && found === 'release' && !isMade(owned) && !appliedProtect(ownership, owned.urn))
-    return { kind: 'release', why: FOUND, claims: underEachUrn(ownership, owned) };
-  if (reason !== undefined) return { kind: 'keep', reason };
+  const onlyEndsClaim = staysEnabled(deletion, candidate);
+  const release = (why: Phrase): Outcome => ({ kind: 'release', why, claims: underEachUrn(ownership, owned) });
+  if (reason !== undefined) {
+    if (onlyEndsClaim && !keepsClaim(deletion, candidate, remaining.retained)) return release(ENABLED);
+    if (found === 'release' && !isMade(owned) && !appliedProtect(ownership, owned.urn)) return release(FOUND);
+    return { kind: 'keep', reason, ...(onlyEndsClaim && { onlyEndsClaim }) };
+  }
 
+  // A clean-up can record an end only by a delete step, which would disable the API.
+  if (onlyEndsClaim && deletion.way === 'clean-up') return release(ENABLED);
   if (remaining.gone.has(key)) return { kind: 'gone' };
   const container = cascades.holderOf(candidate) ?? cascades.of(candidate);
-  return container === undefined ? { kind: 'delete' } : { kind: 'within', container };
+  if (container !== undefined) return { kind: 'within', container };
+  return onlyEndsClaim ? release(ENABLED) : { kind: 'delete' };
+}
+
+const ENABLED = phrase('stays_enabled');
+
+export function isLeftEnabled(outcome: Outcome | undefined): boolean {
+  return outcome?.kind === 'release' && outcome.why === ENABLED;
 }
 
 const FOUND = phrase('verbatim', 'one that the stack found, and did not make');
 
 /** The verdict of a candidate's step. Null for a resource that the planner reads, and then deletes. */
 export function verdictOf(outcome: Exclude<Outcome, { kind: 'keep' }>): IntendedVerdict | null {
-  if (outcome.kind === 'release')
-    return { kind: 'shared', claims: outcome.claims, note: leftToOthersNote(phraseSentence(outcome.why)) };
-  return outcome.kind === 'delete' ? null : outcome;
+  if (outcome.kind !== 'release') return outcome.kind === 'delete' ? null : outcome;
+  const note = isLeftEnabled(outcome) ? NOT_DISABLED : leftToOthersNote(phraseSentence(outcome.why));
+  return { kind: 'shared', claims: outcome.claims, note };
 }
+
+const NOT_DISABLED = diagnostic(
+  'API_NOT_DISABLED',
+  'Other services may need it. Only a step that says so disables it.',
+  {
+    inReport: { isRoutine: true },
+  },
+);
+
+/** The verdict of a destroy on a declared API that the stack does not own: it needs no request, and no claim ends. */
+export const API_LEFT_ALONE: IntendedVerdict = { kind: 'shared', claims: [], note: NOT_DISABLED };

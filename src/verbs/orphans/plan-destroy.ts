@@ -15,7 +15,7 @@ import type { UseGraph } from '../../ownership/uses/use-graph.ts';
 import { wayPastOpenEdit, wordsOfStack } from '../../plan/advice/past-open-edit.ts';
 import { wayPast } from '../../plan/advice/past-protection.ts';
 import type { Advising } from '../../plan/advice/place-edits.ts';
-import { type Outcome, planDeletions } from '../../plan/deletion/deletion-planner.ts';
+import { isLeftEnabled, type Outcome, planDeletions } from '../../plan/deletion/deletion-planner.ts';
 import { refusedByLogGap } from '../../plan/deletion/incomplete-log.ts';
 import { planElsewhere } from '../../plan/deletion/remaining-users.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
@@ -146,6 +146,10 @@ export async function withNamedOrphans(
 
 /** A warning that says how to free a kept orphan, if its reason alone does not. */
 function howToRelease(request: CleanUpRequest, urn: string, outcome: Outcome): readonly Diagnostic[] {
+  if (isLeftEnabled(outcome)) {
+    const hint = advice`To stop managing it: ${infra('forget', urn)}`;
+    return [diagnostic('API_NOT_DISABLED', 'A clean-up disables no API.', { urn, hint })];
+  }
   if (outcome.kind !== 'keep') return [];
   const { kind, why, openEditOf, user = openEditOf } = outcome.reason;
   const stack = request.orphans[0]?.stack;

@@ -2,6 +2,7 @@ import type { PruneObstacle } from '../../core/documents/reports.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { isOfNoetl, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { staysEnabled } from '../../ownership/protection/enabled-apis.ts';
 import { neededByOpenEdits } from '../../ownership/protection/needed-by-open-edits.ts';
 import { isProtected, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
 import { UseGraph } from '../../ownership/uses/use-graph.ts';
@@ -14,11 +15,12 @@ export function pruneObstacles(ownership: Ownership, playbooks: readonly Playboo
   const declarations = new Declarations(ownership, {}).add(parts, new Map());
   const listed = new Set(parts.flatMap(({ unprotect = [] }) => unprotect.map(({ urn }) => ownership.keyOf(urn))));
   return (orphan: Owned): readonly PruneObstacle[] => {
-    const protection = protectionOf(ownership, orphan, { passesLoose: isOfNoetl(playbooks, orphan) });
+    const candidate = { owned: orphan, isOfNoetl: isOfNoetl(playbooks, orphan) };
+    const protection = protectionOf(ownership, orphan, { passesLoose: candidate.isOfNoetl });
     const hasConsent = listed.has(ownership.keyOf(orphan.urn)) && takesWord(protection, 'prune', 'unprotect');
     const obstacles: PruneObstacle[] = [];
     if (declarations.skippedAuthorsOf(orphan).length > 0) obstacles.push('skipped');
-    if (!isMade(orphan)) obstacles.push('found');
+    if (!isMade(orphan) && !staysEnabled({ way: 'prune', ownership }, candidate)) obstacles.push('found');
     if (isProtected(protection) && !hasConsent) obstacles.push('protected');
     if (ofOpenEdits.has(ownership.keyOf(orphan.urn))) obstacles.push('open edit');
     return obstacles;

@@ -201,6 +201,7 @@ const VERBS = {
   read: { base: 'read', doing: 'reading', done: 'read' },
   enable: { base: 'enable', doing: 'enabling', done: 'enabled' },
   disable: { base: 'disable', doing: 'disabling', done: 'disabled' },
+  release: { base: 'stop managing', doing: 'releasing', done: 'no longer managed' },
   add: { base: 'add', doing: 'adding', done: 'added' },
   remove: { base: 'remove', doing: 'removing', done: 'removed' },
   link: { base: 'set', doing: 'linking', done: 'set' },

@@ -41,7 +41,7 @@ async function follow(folder: string, run: (line: string) => Promise<Typed>): Pr
   }
 
   expect(readFileSync(playbook, 'utf8')).toContain('instances: 10');
-  expect((await run('log owned --emulator')).stdout).toContain('1 resource owned, 2 deleted or forgotten');
+  expect((await run('log owned --emulator')).stdout).toContain('0 resources owned, 3 deleted or forgotten');
 }
 
 test('the tutorial leads from an empty folder to a service, an edit, drift and destroy', async () => {

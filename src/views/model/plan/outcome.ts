@@ -3,7 +3,7 @@ import { type AppliedStep, goesWithContainer, isPending, type Outcome } from '..
 import { isHeldByCloud } from '../../../core/steps/blocking-contents.ts';
 import { isScheduledDestruction } from '../../../core/steps/readiness.ts';
 import { verbOf } from '../words.ts';
-import { doubtAbout, staysForOthers } from './step.ts';
+import { apiLeft, doubtAbout, staysForOthers } from './step.ts';
 
 /** The sections of an apply report: done, unchanged, not done, uncertain or still running. */
 export type OutcomeClass = 'done' | 'idle' | 'undone' | 'open';
@@ -77,7 +77,7 @@ export function doneWords(step: AppliedStep): string {
   if (step.outcome === 'uncertain' && step.diagnostics.some(({ response }) => response?.answer !== undefined))
     return 'uncertain: returned an error';
   if (step.outcome === 'noop' && staysForOthers(step)) return 'left to another stack';
-  const doubt = step.outcome === 'noop' ? doubtAbout(step) : null;
-  if (doubt !== null) return doubt;
+  const remark = step.outcome === 'noop' ? (apiLeft(step) ?? doubtAbout(step)) : null;
+  if (remark !== null) return remark;
   return SHOWN_AS[step.outcome].words ?? verbOf(step.outcome === 'deleted' ? 'delete' : step.change, step.words).done;
 }

@@ -157,6 +157,15 @@ export function staysForOthers({ change, reconcile, diagnostics }: PlanStep): bo
   return change === 'none' && reconcile === null && diagnostics.some(({ code }) => code === 'OTHER_STACK');
 }
 
+/**
+ * The words for an API that a destroy or prune does not disable. Null for any other step. An API that the stack does
+ * not own is not read, and so may be off.
+ */
+export function apiLeft({ change, record, diagnostics }: PlanStep): 'left enabled' | 'left alone' | null {
+  if (change !== 'none' || !diagnostics.some(({ code }) => code === 'API_NOT_DISABLED')) return null;
+  return record === null ? 'left alone' : 'left enabled';
+}
+
 /** It is the only such doubt that comes without a warning. */
 export const NO_MEMBER = 'with no member to add';
 
@@ -229,6 +238,7 @@ function unchangedWords(step: PlanStep): string {
   const isDelete = reconcile === null;
   const recording = record === null ? '' : `, ${recordWords(step, record)}`;
   if (staysForOthers(step)) return `stays for another stack${recording}`;
+  if (apiLeft(step) !== null) return `${apiLeft(step)}${recording}`;
   if (goesWithContainer(step)) return 'deleted with its container';
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'unchanged')}${recording}`;
 }

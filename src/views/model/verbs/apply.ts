@@ -36,6 +36,7 @@ import {
 } from '../plan/outcome.ts';
 import { preflightSummary } from '../plan/preflight.ts';
 import {
+  apiLeft,
   countDoubts,
   doubtAbout,
   holdSentence,
@@ -345,14 +346,18 @@ function outcomeCounts(report: ApplyReport): string {
   const scheduled = steps.filter(awaitsDestruction).length;
   const carried = steps.filter(wentWithContainer).length;
   const isRecorded = (step: AppliedStep) => isPending(step) && step.change === 'none' && doubtAbout(step) === null;
-  const recorded = steps.filter((step) => step.outcome === 'noop' && isRecorded(step) && !staysForOthers(step)).length;
+  const apis = steps.flatMap((step) => (step.outcome === 'noop' && apiLeft(step)) || []);
+  const isLeft = (step: AppliedStep) => staysForOthers(step) || apiLeft(step) !== null;
+  const recorded = steps.filter((step) => step.outcome === 'noop' && isRecorded(step) && !isLeft(step)).length;
   const counts = nonZero({
     ...changeCounts(steps),
     [`gone with ${carried === 1 ? 'its' : 'their'} container`]: carried,
     adopted: summary.adopted,
     'recorded with no cloud change': recorded,
-    unchanged: summary.noop - recorded - doubted.length - left,
+    unchanged: summary.noop - recorded - doubted.length - left - apis.length,
     'left to another stack': left,
+    'left enabled': apis.filter((words) => words === 'left enabled').length,
+    'left alone': apis.filter((words) => words === 'left alone').length,
     ...omit(countDoubts(doubted), [WITH_OPEN_EDIT]),
     'already gone': summary.absent - absent - carried,
     read: summary.read,

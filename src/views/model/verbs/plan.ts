@@ -29,6 +29,7 @@ import { openEditCounts, openEditLines } from '../plan/open-edits.ts';
 import { preflightSummary } from '../plan/preflight.ts';
 import { withShownSecrets } from '../plan/shown-secrets.ts';
 import {
+  apiLeft,
   countDoubts,
   doubtAbout,
   isRoutineNote,
@@ -248,9 +249,11 @@ function otherCounts(plan: Plan): readonly string[] {
   const { none, read, skipped } = plan.summary;
   const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
   const left = plan.steps.filter((step) => staysForOthers(step) && !isPending(step)).length;
+  const apis = plan.steps.filter((step) => apiLeft(step) === 'left alone').length;
   return nonZero({
-    [WORDS[confirmingVerb(plan)].unchanged]: none - recordedIn(plan) - doubted.length - left,
+    [WORDS[confirmingVerb(plan)].unchanged]: none - recordedIn(plan) - doubted.length - left - apis,
     'left to another stack': left,
+    'left alone': apis,
     ...omit(countDoubts(doubted), [WITH_OPEN_EDIT]),
     'to read': read,
     skipped: skipped - plan.steps.filter(({ isRoutineSkip }) => isRoutineSkip).length,

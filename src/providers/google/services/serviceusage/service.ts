@@ -80,7 +80,7 @@ export const kind: ResourceDefinition = {
     dependants: (desired) => (NEEDED_BY[textAt(desired, 'service')] ?? []).map((other) => nameOf(desired, other)),
   },
   ...IN_PROJECT,
-  traits: { isProjectWide: true, isUpkeep: true },
+  traits: { isProjectWide: true, isUpkeep: true, staysEnabled: true },
   write: 'services',
   fields: { project_id: 'identity', service: 'identity' },
   result: SERVICE,
