@@ -41,7 +41,7 @@ workload:
   domains: "{{ [workload.domain] | union(workload.aliases) }}"
   zone: "{{ workload.dns_zone or workload.name }}"
   zone_project: "{{ workload.dns_project or workload.project }}"
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# An optional step loops once or never. With `when`, it would still declare its resource, and no prune would delete that.
 workflow:
   - step: endpoints
     action: google.compute.networkEndpointGroups.ensure

@@ -44,7 +44,7 @@ workload:
   regional: projects/{{ workload.project }}/regions/{{ workload.region }}
   network: "{{ workload.global }}/networks/{{ workload.name }}"
   subnet: "{{ workload.regional }}/subnetworks/{{ workload.name }}"
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# An optional step loops once or never. With `when`, it would still declare its resource, and no prune would delete that.
 workflow:
   - step: network
     action: google.compute.networks.ensure

@@ -41,7 +41,7 @@ inputs:
     description: >-
       E-mail addresses for alerts. Each address gets a notification channel, which the output `alert_channels` lists.
       The first five addresses also get the budget's warnings.
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# An optional step loops once or never. With `when`, it would still declare its resource, and no prune would delete that.
 # The billing link is meant to stay: without it, everything in the project stops.
 workflow:
   - step: project

@@ -114,7 +114,7 @@ workload:
   vpc_access:
     egress: PRIVATE_RANGES_ONLY
     networkInterfaces: [{ subnetwork: "{{ workload.main_subnet if workload.subnet is none else workload.subnet }}" }]
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# An optional step loops once or never. With `when`, it would still declare its resource, and no prune would delete that.
 workflow:
   - step: account
     action: google.iam.serviceAccounts.ensure

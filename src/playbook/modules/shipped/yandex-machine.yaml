@@ -44,7 +44,7 @@ inputs:
     default: false
     description: >-
       With `true`, the machine gets a reserved public address, without which it can't reach the internet. After a
-      change to `false`, `--prune` releases that address.
+      change to `false`, the apply releases that address.
   allow:
     type: array
     default: []
@@ -55,7 +55,7 @@ inputs:
         from: { type: string, description: The IP range from which the rule allows traffic. }
         ports: { type: array, items: { type: integer, minimum: 1, maximum: 65535 }, description: The ports to open. }
         protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# An optional step loops once or never. With `when`, it would still declare its resource, and no prune would delete that.
 workflow:
   - step: network
     action: yandex.vpc.network.ensure
