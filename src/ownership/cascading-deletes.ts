@@ -74,6 +74,14 @@ export class CascadingDeletes {
     return containers.find((outer) => !this.#isRetained(outer) && takesAlong(outer))?.name;
   }
 
+  /** The delete of a project around the resource, also in a way that sends a request for each of its contents. */
+  ofProject({ owned }: Candidate): string | undefined {
+    const { ownership } = this.#deletion;
+    const around = this.#containment.ancestorsOf(ownership.keyOf(owned.urn));
+    return around.flatMap((key) => this.#going().get(key) ?? []).find((one) => ownership.hasTrait(one, 'takesContents'))
+      ?.name;
+  }
+
   /** The containers that an earlier run has deleted. They have their URNs as names. */
   #deletedContainersOf({ provider, resourceType, urn, lastDesired }: Owned): readonly Container[] {
     const { catalogues, model } = this.#deletion.ownership;

@@ -112,7 +112,8 @@ export function existingPlaces(run: StepRun, created: NewPlaces, guard = run.ite
  */
 function isGuarded(run: StepRun): boolean {
   const { item, change } = run;
-  if (item.step.guard === null || change === 'blocked' || change === 'unknown' || item.verdict?.kind === 'unowned')
-    return false;
+  const { verdict } = item;
+  const isUnowned = verdict?.kind === 'unowned' || (verdict?.kind === 'shared' && verdict.claims.length === 0);
+  if (item.step.guard === null || change === 'blocked' || change === 'unknown' || isUnowned) return false;
   return isPending(run) || run.kind !== 'ensure' || run.held !== null;
 }

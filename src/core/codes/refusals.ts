@@ -201,7 +201,7 @@ export const REFUSALS = {
   ),
   API_NOT_DISABLED: note(
     'The API is not disabled',
-    'A prune, `destroy` or clean-up never disables an API, because a service that infra does not manage may need it. A prune or `destroy` only stops managing it.',
+    'A prune, `destroy` or clean-up disables no API of a project that stays, because a service that infra does not manage may need it. A prune or `destroy` only stops managing it.',
   ),
   STILL_OWNED: warn(
     'This destroy leaves a resource behind',

@@ -62,7 +62,7 @@ export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promi
   const rankOf = (candidate: Candidate) => rank.get(keyOf(candidate)) ?? rank.size;
   const candidates = deletion.candidates.toSorted((one, other) => rankOf(one) - rankOf(other));
   const outcomes = new Map(candidates.map((one) => [one.name, outcomeOf(one, related, remaining, cascades)]));
-  // A report must not call an API enabled that somebody has disabled.
+  // A report must not call an API enabled that somebody has disabled. A clean-up would write a step that disables it.
   const enabled = candidates.filter(({ name }) => deletion.way !== 'clean-up' && isLeftEnabled(outcomes.get(name)));
   await Promise.all(
     enabled.map(async ({ name, owned }) => {
@@ -110,12 +110,11 @@ function outcomeOf(candidate: Candidate, deletion: Related, remaining: Remaining
     return { kind: 'keep', reason, ...(onlyEndsClaim && { onlyEndsClaim }) };
   }
 
-  // A clean-up can record an end only by a delete step, which would disable the API.
-  if (onlyEndsClaim && deletion.way === 'clean-up') return release(ENABLED);
   if (remaining.gone.has(key)) return { kind: 'gone' };
   const container = cascades.holderOf(candidate) ?? cascades.of(candidate);
   if (container !== undefined) return { kind: 'within', container };
-  return onlyEndsClaim ? release(ENABLED) : { kind: 'delete' };
+  // A clean-up that deletes a project has a step for each of its APIs, or their claims would outlast it.
+  return onlyEndsClaim && cascades.ofProject(candidate) === undefined ? release(ENABLED) : { kind: 'delete' };
 }
 
 const ENABLED = phrase('stays_enabled');

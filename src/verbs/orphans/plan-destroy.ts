@@ -148,7 +148,7 @@ export async function withNamedOrphans(
 function howToRelease(request: CleanUpRequest, urn: string, outcome: Outcome): readonly Diagnostic[] {
   if (isLeftEnabled(outcome)) {
     const hint = advice`To stop managing it: ${infra('forget', urn)}`;
-    return [diagnostic('API_NOT_DISABLED', 'A clean-up disables no API.', { urn, hint })];
+    return [diagnostic('API_NOT_DISABLED', 'Other services may need it.', { urn, hint })];
   }
   if (outcome.kind !== 'keep') return [];
   const { kind, why, openEditOf, user = openEditOf } = outcome.reason;

@@ -142,13 +142,12 @@ describe("an API of the stack's own project", () => {
     expect(await ownedIn(cloud)).toEqual([]);
   });
 
-  it('gets no step in the clean-up of the project', async () => {
+  it('is deleted by the clean-up that deletes the project', async () => {
     const cloud = await inOwnProject({ protect: false });
     cloud.declare([google('other', 'cloudresourcemanager.folders.ensure', { display_name: 'other', parent: ORG })]);
     await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
     await cloud.confirm('apply clean-up.yaml');
-    expect(cloud.writes).toEqual([expect.stringMatching(/^DELETE \/v3\/projects\//)]);
-    await cloud.confirm(`forget ${urnOf(PUBSUB)}`);
+    expect(cloud.projectOf('acme-web').state).toBe('DELETE_REQUESTED');
     expect(await ownedIn(cloud)).toEqual([]);
   });
 

@@ -134,12 +134,18 @@ const CASES: readonly (readonly [string, Step, readonly Step[], readonly Step[]]
   ],
 ];
 
+/** Only such a playbook disables the APIs that nothing needs. */
+const asNoetl = (cloud: Cloud) =>
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('infra/v1', 'noetl.io/v2'));
+
 it.each(CASES)('destroy keeps what %s needs, declared or not', async (_, kept, needed, others) => {
   const cloud = await openTwoProjects([...needed, kept, ...others]);
+  asNoetl(cloud);
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 2);
   expect(deletedBy(done.document)).toEqual(others.map(({ step }) => step).sort());
   cloud.write({ steps: needed, defaults: { stack: 'prod' } });
+  asNoetl(cloud);
   cloud.resetRequests();
   await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(cloud.writes).toEqual([]);
@@ -148,6 +154,7 @@ it.each(CASES)('destroy keeps what %s needs, declared or not', async (_, kept, n
 it.each(CASES)('a prune keeps what %s needs', async (_, kept, needed, others) => {
   const cloud = await openTwoProjects([...needed, kept, ...others]);
   cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  asNoetl(cloud);
   const { report } = await cloud.converge('--prune');
   expect(deletedBy(report)).toEqual(others.map(({ step }) => step).sort());
 });
@@ -189,7 +196,7 @@ it('destroy keeps the budget of a project that the stack only found', async () =
   expect(deletedBy((await confirmed(cloud, 'destroy', 'playbook.yaml')).done.document)).toEqual(['topic']);
 });
 
-it("keeps the billing and APIs of a project that another stack's perimeter holds", async () => {
+it("keeps the billing of a project that another stack's perimeter holds", async () => {
   const cloud = await openCloudInside();
   const inShop = { project_id: 'acme-shop' };
   const steps = [
@@ -209,7 +216,6 @@ it("keeps the billing and APIs of a project that another stack's perimeter holds
   cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod' } });
   const { plan } = await cloud.plan('--prune');
   expect(plan.steps.flatMap(({ held }) => held ?? []).sort()).toEqual([
-    expect.stringMatching(/^kept with .*acme-shop/),
     expect.stringMatching(/^kept with .*acme-shop/),
     expect.stringMatching(/^needed by .*servicePerimeters/),
   ]);

@@ -49,7 +49,10 @@ it('replaces no resource that its step names by resource_id', async () => {
 
 it('offers --replace for a fixed field', async () => {
   const cloud = await openConverged([ensure('boot', 'compute.disk', { ...DISK, size_gib: 30 })]);
-  declareWorkflow(cloud, [ensure('boot', 'compute.disk', DISK)]);
+  const smaller = ensure('boot', 'compute.disk', DISK);
+  declareWorkflow(cloud, [smaller]);
+  expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.hint).toContain('protect: false');
+  declareWorkflow(cloud, [{ ...smaller, tool: { ...Object(smaller['tool']), protect: false } }]);
   expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.hint).toContain('--replace boot');
 });
 

@@ -164,7 +164,7 @@ it('exits 2 for the interrupted create of a removed step, and names the way to d
   const hint = done.document.diagnostics.find(({ code }) => code === 'STILL_OWNED')?.hint ?? '';
   expectExit(await runPrinted(cloud, hint.replaceAll('`', '\n'), /recover/), 0);
   expectExit((await destroy(cloud, '--prune')).done, 0);
-  expect(deleted(cloud)).toEqual(['cache', 'redis.googleapis.com:disable']);
+  expect(deleted(cloud)).toEqual(['cache']);
 });
 
 it('keeps a protected resource under --prune, with what it needs', async () => {
@@ -203,7 +203,7 @@ it.each<[string, Step[]]>([
   const { done } = await destroy(cloud, '--prune');
   expectExit(done, 0);
   expect(done.document.steps[0]?.urn).toBe(CACHE);
-  expect(deleted(cloud)).toEqual(['cache', 'main', 'redis.googleapis.com:disable']);
+  expect(deleted(cloud)).toEqual(['cache', 'main']);
 });
 
 it('does not prune what an unselected step uses', async () => {

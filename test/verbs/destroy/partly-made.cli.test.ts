@@ -69,7 +69,7 @@ it('deletes the resources of a half-failed apply; steps that never ran block not
   expect(stepAt(planned.document, 'web')).toMatchObject({ change: 'none', present: 'unknown' });
   expect(stepAt(planned.document, 'web').diagnostics).toMatchObject([{ code: 'NOT_VISIBLE', severity: 'note' }]);
   expectExit(done, 0);
-  expect(done.document.summary).toMatchObject({ deleted: 2, absent: 6 });
+  expect(done.document.summary).toMatchObject({ deleted: 2, absent: 4, noop: 2 });
   expect(cloud.writes).toEqual(expect.arrayContaining([expect.stringMatching(/^DELETE \/v3\/folders\//)]));
   expect((await owned(cloud)).document.owned).toEqual([]);
 });
@@ -84,7 +84,7 @@ it('the guard ignores resources that were never created', async () => {
   await cloud.applied('--target', 'a');
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
-  expect(outcomesOf(done)).toEqual({ a: 'deleted', web: 'absent', api: 'absent' });
+  expect(outcomesOf(done)).toEqual({ a: 'deleted', web: 'absent', api: 'noop' });
 });
 
 it('an unowned resource is not deleted, and keeps its folder', async () => {

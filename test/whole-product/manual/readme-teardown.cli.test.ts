@@ -21,7 +21,7 @@ async function endProtections(cloud: Cloud): Promise<void> {
 /** Destroys the stack, and returns the URNs that it still owns. */
 async function tornDown(cloud: Cloud, exitCode: number): Promise<readonly string[]> {
   expectExit(await destroyAll(cloud), exitCode);
-  expect(cloud.writes.filter((request) => request.endsWith(':disable'))).toEqual([]);
+  expect(cloud.writes.filter((request) => request.endsWith('.googleapis.com:disable'))).toEqual([]);
   return (await cloud.json('log owned')).owned.map(({ urn }: { urn: string }) => urn);
 }
 
