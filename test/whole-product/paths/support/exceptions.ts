@@ -70,6 +70,11 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
     edit: / (performance_diagnostics|throttling_rcu): dropped$/,
     reason: 'The update turns the switch off, and they have no effect then.',
   },
+  "a machine's input that only a create uses": {
+    fits: /, with only a warning$/,
+    edit: / (ssh_username|user_data_\w+): dropped$/,
+    reason: 'cloud-init reads it at the first boot. The plan warns, and only a new machine would differ.',
+  },
   'a removed password': {
     fits: /^a false alarm: password: /,
     edit: / password: dropped$/,

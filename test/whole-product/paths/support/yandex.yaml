@@ -305,6 +305,11 @@ given:
       action: yandex.serverless.container.ensure,
       input: { name: worker, image: "registry.yandexcloud.net/cn1example/worker:1" },
     }
+  - {
+      step: reader,
+      action: yandex.iam.grant.ensure,
+      input: { role: lockbox.payloadViewer, service_account_dependency: account, lockbox_dependency: box },
+    }
 edited:
   - step: container
     action: yandex.serverless.container.ensure
