@@ -252,6 +252,7 @@ edited:
         cores: 1,
         core_fraction: 50,
         command: [serve],
+        service_account_dependency: account,
         image: "registry.yandexcloud.net/cn1example/shop:1",
         min_instances: 1,
         args: [--verbose],
