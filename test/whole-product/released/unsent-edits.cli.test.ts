@@ -59,8 +59,8 @@ describe.each(Object.entries(UNRELATED_WRITES))('the stack %s', (stack, unrelate
 describe.each(['0.18.0/kept', '0.18.0/team'])('%s', (fixture) => {
   test.each([
     ['open', ['downloads: EDIT_OPEN', 'site: EDIT_OPEN']],
-    ['app', ['events: OTHER_STACK', 'files: FIELD_DROPPED', 'worker: FIELD_DROPPED']],
-    ['cleared', ['archive: FIELD_DROPPED']],
+    ['app', ['events: OTHER_STACK', 'files: EDIT_OPEN', 'worker: EDIT_OPEN']],
+    ['cleared', ['archive: EDIT_OPEN']],
   ])('the plan of the stack %s names what its apply kept', async (stack, warnings) => {
     const { steps }: PlanDocument = (await (await openLeft(fixture)).run(`plan --stack ${stack}`)).document;
     const named = steps.flatMap(({ address, diagnostics }) => diagnostics.map(({ code }) => `${address}: ${code}`));

@@ -1,4 +1,7 @@
+import type { FieldHistory } from '../../../../core/changes/change.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
+import type { EditEvidence } from '../../../../core/changes/edit-evidence.ts';
+import type { InputEdit } from '../../../../core/changes/edits-since-apply.ts';
 import { advice, onRealCloud, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
@@ -278,8 +281,28 @@ async function read(id: string, target: Target, reads: Reads): Promise<Answer<Js
 
 function foundProject(target: Target, resource: JsonObject): PresentObservation {
   const { projectId = '', parent = '', displayName = '', labels = {} } = resource;
-  const seen = foundContainer(target, resource, { project_id: projectId, parent, display_name: displayName, labels });
-  return Object.assign(seen, { undeclared: undeclaredIn(resource) });
+  const actual = { project_id: projectId, parent, display_name: displayName, labels };
+  const removal = displayName === projectId ? undefined : removalOfName(target);
+  // A new project without a display name gets its id.
+  const clears = removal === 'cleared' ? { display_name: projectId } : undefined;
+  const seen = foundContainer(
+    clears ? { ...target, desired: { ...target.desired, ...clears } } : target,
+    resource,
+    actual,
+  );
+  const roleOf = ({ field }: InputEdit) => (field === 'display_name' ? 'kept' : undefined);
+  return Object.assign(
+    seen,
+    { undeclared: undeclaredIn(resource) },
+    clears && { change: { ...seen.change, clears } },
+    removal === 'held' && { evidence: (): EditEvidence => ({ live: actual, roleOf }) },
+  );
+}
+
+/** How the run treats a display name that has left the step since the last apply. Undefined if it stays, or none has. */
+function removalOfName({ history, recorded, desired }: Target): FieldHistory['removals'] {
+  const hasLeft = 'display_name' in objectOf(recorded) && !('display_name' in desired);
+  return hasLeft && history?.isOurs ? history.removals : undefined;
 }
 
 function undeclaredIn({ parent = '', displayName = '', labels = {} }: JsonObject): ReturnType<typeof undeclaredAmong> {
@@ -322,7 +345,8 @@ async function liensOn(project: JsonObject, address: string, reads: Reads): Prom
   });
 }
 
-function requests(context: ChangeContext): readonly ApiRequest[] {
+function requests(step: ChangeContext): readonly ApiRequest[] {
+  const context = { ...step, desired: { ...step.desired, ...step.observation?.change.clears } };
   const { change, desired } = context;
   const { project_id: projectId = null, parent = null, display_name, labels } = displayObject(desired);
   const service = 'crm';

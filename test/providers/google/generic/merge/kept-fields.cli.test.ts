@@ -1,8 +1,8 @@
 // Without any key, a removed field is cleared, or it is an open edit that each of its hints ends.
 import { describe, expect, test } from 'vitest';
-import { type Cloud, stepAt } from '../../../../support/cloud/google.ts';
-import { google } from '../../../../support/cloud/playbooks.ts';
-import { openProject } from '../../../../support/cloud/resources.ts';
+import { type Cloud, ORG, stepAt } from '../../../../support/cloud/google.ts';
+import { google, project } from '../../../../support/cloud/playbooks.ts';
+import { openProject, openProjectWith } from '../../../../support/cloud/resources.ts';
 import { adopt } from '../../../../support/scenes/watching.ts';
 import { codesIn, KINDS } from './support/clearing.ts';
 
@@ -138,4 +138,23 @@ test.each([
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json']);
   expect(stdout.includes('The next apply clears it.')).toBe(clears);
   expect((await apply(cloud)).sent.length).toBe(Number(clears));
+});
+
+describe("a project's removed display name", () => {
+  const named = (fields: object) => [project('it', { project_id: 'acme-new', parent: ORG, ...fields })];
+  async function afterRemoval(defaults: object) {
+    const cloud = await openProjectWith(named({ display_name: 'The shop' }));
+    cloud.declare(named({}), defaults);
+    const { code, step } = await apply(cloud);
+    expect(await exitsOf(cloud)).toEqual(SETTLED);
+    return [code, codesIn(step), cloud.projectOf('acme-new').displayName];
+  }
+
+  test('becomes its id, as in a new project', async () => {
+    expect(await afterRemoval({})).toEqual([0, [], 'acme-new']);
+  });
+
+  test('stays under dropped_fields: keep', async () => {
+    expect(await afterRemoval({ dropped_fields: 'keep' })).toEqual([0, ['EDIT_NOT_SENT'], 'The shop']);
+  });
 });
