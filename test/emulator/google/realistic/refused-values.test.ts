@@ -7,10 +7,20 @@ const database = (settings: object) => ({ name: 'db', databaseVersion: 'POSTGRES
 const alert = (more: object) => ({ displayName: 'Down', combiner: 'OR', ...more });
 const LOG = { displayName: 'Any', conditionMatchedLog: { filter: 'severity=ERROR' } };
 
+const probed = (startupProbe: object) => ({ template: { containers: [{ image: 'nginx', startupProbe }] } });
+const withoutBackups = (name: string, recovery: object) => ({
+  ...database({ tier: 'db-perf-optimized-N-2', backupConfiguration: { enabled: false, ...recovery } }),
+  name,
+});
+
 const MISTAKES: readonly (readonly [string, object, string])[] = [
   [`POST run v2/${REGION}/services?serviceId=web`, service('PORT'), 'reserved env names'],
   [`POST run v2/${REGION}-b/services?serviceId=web`, service('MODE'), 'not a valid region'],
   [`POST sqladmin v1/${PROJECT}/instances`, database({ tier: 'db-f1-micro' }), 'Invalid Tier (db-f1-micro)'],
+  [`POST run v2/${REGION}/services?serviceId=idle`, probed({ periodSeconds: 5 }), 'exactly one of'],
+  [`POST run v2/${REGION}/services?serviceId=slow`, probed({ grpc: {}, timeoutSeconds: 240 }), 'timeout_seconds'],
+  [`POST sqladmin v1/${PROJECT}/instances`, withoutBackups('a', { pointInTimeRecoveryEnabled: true }), 'Point-in-time'],
+  [`POST sqladmin v1/${PROJECT}/instances`, withoutBackups('b', { binaryLogEnabled: true }), 'Binary log'],
   [`POST monitoring v3/${PROJECT}/alertPolicies`, alert({ conditions: [LOG, LOG] }), 'a single condition'],
   [`POST compute compute/v1/${PROJECT}/zones/europe-west1-b/instanceGroupManagers`, { name: 'web' }, 'targetSize'],
   ['POST storage storage/v1/b?project=acme-web', { name: 'acme-cold', storageClass: 'NEARLINEE' }, 'storage class'],
