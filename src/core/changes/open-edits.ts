@@ -1,6 +1,6 @@
-import type { UnsentEdit } from '../log/facts.ts';
+import type { FieldMemory, UnsentEdit } from '../log/facts.ts';
 import type { Owned } from '../log/fold.ts';
-import { withValue } from '../value-paths.ts';
+import { isAtOrBelow, memberAt, withValue } from '../value-paths.ts';
 import { type Json, type JsonObject, objectOf } from '../values/value.ts';
 import type { DangerKind } from './dangers.ts';
 
@@ -19,6 +19,16 @@ export interface OpenEdit extends UnsentEdit {
 /** The fields that a fact's baseline does not watch: the declared ones, and those of its open edits. */
 export function unwatchedValues({ lastDesired, memory }: Pick<Owned, 'lastDesired' | 'memory'>): Json {
   return memory?.unsent === undefined ? lastDesired : valuesInForce(lastDesired, memory.unsent);
+}
+
+/**
+ * A fact's open edits without those of its kept fields. The former value of such a field is the live one, with members
+ * that no step has applied, so nothing may count as edited against it.
+ */
+export function editsToSend(lastDesired: Json, { unsent = [], dropped = [] }: FieldMemory = {}): readonly UnsentEdit[] {
+  const isKept = ({ path, keys }: UnsentEdit) =>
+    memberAt(lastDesired, keys) === undefined && dropped.some((one) => !one.is_left && isAtOrBelow(one.path, path));
+  return unsent.filter((edit) => !isKept(edit));
 }
 
 /** The values that the cloud still has: `desired`, with the former value in the place of each open edit. */

@@ -38,7 +38,7 @@ const ACCOUNTS: readonly (readonly [Verdict, (one: Case) => boolean])[] = [
   ['settled', ({ read, edit }) => read.shows(edit)],
   ['explained', ({ role }) => role === 'create_only' || role === 'displaced'],
 
-  ['open', (one) => one.edit.isRecorded && !isShownAsDropped(one)],
+  ['open', ({ edit }) => edit.isRecorded],
   ['open', ({ role }) => role === 'kept' || role === 'kept key'],
   ['open', ({ why, role, read, edit }) => (why !== null || role === 'access') && read.dangerOf(edit) !== null],
   ['open', ({ role, edit }) => role === 'access' && edit.after !== null],

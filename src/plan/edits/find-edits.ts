@@ -2,7 +2,7 @@
 // from an update whose outcome is unknown.
 
 import { editsBetween, type InputEdit } from '../../core/changes/edits-since-apply.ts';
-import { valuesInForce } from '../../core/changes/open-edits.ts';
+import { editsToSend, valuesInForce } from '../../core/changes/open-edits.ts';
 import type { UnsentEdit } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
@@ -25,7 +25,8 @@ export interface FoundEdit extends InputEdit {
 
 /** The edits that lead to `desired`. `inDoubt` are the values of an update that may have arrived, as `read` may show. */
 export function editsOf(claim: Owned, desired: ValueObject, inDoubt?: Json, read?: ReadEvidence): readonly FoundEdit[] {
-  const { lastDesired, memory: { unsent = [] } = {} } = claim;
+  const { lastDesired } = claim;
+  const unsent = editsToSend(lastDesired, claim.memory);
   const fresh = knownEdits(lastDesired, desired);
   const isFresh = ({ keys }: InputEdit) => fresh.some((edit) => overlap(edit.keys, keys));
   const isOpen = ({ field }: InputEdit) => unsent.some(({ keys }) => isRelated(fieldOf(lastDesired, keys), field));

@@ -35,6 +35,15 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
     edit: /(logConfig(\.enable)?|enableCDN|autoscaling(\.enabled)?|ipEndpointsConfig\.enabled): (dropped|false|null)$/,
     reason: 'Google filled them in while the feature was on. No step has declared them, and they have no effect now.',
   },
+  'a switch that Compute keeps as false': {
+    fits: /^stays: \/\/compute\/\S+: (logConfig\.enable|cdnPolicy\.negativeCaching) = false$/,
+    reason: 'It is off, as it is in a resource that never had it.',
+  },
+  "a small tier's edition": {
+    fits: /^a false alarm: settings\.edition: /,
+    edit: / settings\.edition: dropped$/,
+    reason: 'Without an edition, Google refuses that tier in a create. Only the realistic emulator does.',
+  },
   "a NAT's usual timeout": {
     fits: /^stays: \/\/compute\/\S+: nats\[\w+\]\.udpIdleTimeoutSec = 30$/,
     reason: "The clear sends Google's default, which a create leaves out.",

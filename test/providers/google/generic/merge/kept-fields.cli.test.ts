@@ -1,5 +1,6 @@
 // Without any key, a removed field is cleared, or it is an open edit that each of its hints ends.
 import { describe, expect, test } from 'vitest';
+import { omit } from '../../../../../src/core/values/value.ts';
 import { type Cloud, ORG, stepAt } from '../../../../support/cloud/google.ts';
 import { google, project } from '../../../../support/cloud/playbooks.ts';
 import { openProject, openProjectWith } from '../../../../support/cloud/resources.ts';
@@ -157,4 +158,13 @@ describe("a project's removed display name", () => {
   test('stays under dropped_fields: keep', async () => {
     expect(await afterRemoval({ dropped_fields: 'keep' })).toEqual([0, ['EDIT_NOT_SENT'], 'The shop']);
   });
+});
+
+test('a kept list that is declared again has no edit of the members that Google has added', async () => {
+  const cloud = await applied('machine', {});
+  const { action, input } = KINDS.machine;
+  cloud.declare([google('it', `${action}.ensure`, omit(input, ['networkInterfaces']))]);
+  expect(await apply(cloud)).toMatchObject({ code: 2, sent: [] });
+  declare(cloud, 'machine', {});
+  expect(await apply(cloud)).toMatchObject({ code: 0, sent: [], step: { diagnostics: [] } });
 });
