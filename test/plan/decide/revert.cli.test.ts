@@ -98,7 +98,7 @@ test("another stack's resource stays, and so does its field of a shared resource
 
 test('the plan says what to declare where the baseline has only a fingerprint', async () => {
   const cloud = await openShop([ssh({ description: 'ours', sourceRanges: ['10.0.0.0/8'] }, { replace: true })]);
-  await applySteps(cloud, [ssh({}, { replace: true })]);
+  await applySteps(cloud, [ssh({}, { replace: true })], { dropped_fields: 'keep' });
   await patchFirewall(cloud, { description: 'mine', sourceRanges: ['10.0.0.0/8', '0.0.0.0/0'], priority: 900 });
   const [step] = (await revert(cloud)).steps;
   expect(step.reverted).toEqual(['priority']);
@@ -109,7 +109,7 @@ test('the plan says what to declare where the baseline has only a fingerprint', 
 
 test('a field that has left the playbook can be reverted, and can still be pruned', async () => {
   const cloud = await openShop([ssh({ priority: 700 })]);
-  await applySteps(cloud, [ssh()]);
+  await applySteps(cloud, [ssh()], { dropped_fields: 'keep' });
   await patchFirewall(cloud, { priority: 900 });
   await revert(cloud);
   expect((await planOf(cloud, '')).steps[0].dropped).toEqual([{ path: 'priority', actual: 700 }]);

@@ -112,7 +112,7 @@ test.each([
 ])('the advice to let go of %s that is newer works', async (_, before, after, path) => {
   const cloud = await openProjectWith([topic(before, ['warmth'])]);
   const unchecked = 'warmth' in after ? ['warmth'] : undefined;
-  cloud.declare([topic(after, unchecked)]);
+  cloud.declare([topic(after, unchecked)], { dropped_fields: 'keep' });
   const { hint } = (await cloud.plan()).plan.steps[0]?.diagnostics.find(({ code }) => code === 'FIELD_DROPPED') ?? {};
   expect(hint).toContain(`write create_only: [${path}] and unchecked: [warmth].`);
   cloud.declare([topic(after, ['warmth'], { create_only: [path] })]);

@@ -166,5 +166,5 @@ test('a kept list that is declared again has no edit of the members that Google 
   cloud.declare([google('it', `${action}.ensure`, omit(input, ['networkInterfaces']))]);
   expect(await apply(cloud)).toMatchObject({ code: 2, sent: [] });
   declare(cloud, 'machine', {});
-  expect(await apply(cloud)).toMatchObject({ code: 0, sent: [], step: { diagnostics: [] } });
+  expect(await apply(cloud)).toMatchObject({ code: 0, sent: [] });
 });

@@ -85,7 +85,7 @@ it('reports a member that somebody has added as drift, and takes it out', async 
 it('keeps the members that leave the step until a prune, and then lists them no more', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [...MACHINES, group([nameOf('a'), nameOf('b')])]);
-  const { plan } = await applySteps(cloud, [...MACHINES, group()]);
+  const { plan } = await applySteps(cloud, [...MACHINES, group()], { dropped_fields: 'keep' });
   expect(plan.steps.find(({ address }) => address === 'front')).toMatchObject({
     change: 'none',
     dropped: [{ path: 'instances' }],

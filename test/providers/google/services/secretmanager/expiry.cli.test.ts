@@ -17,9 +17,10 @@ async function openSecret() {
 
 it('keeps reminding of the expiry that a dropped ttl has left, until ttl: null ends it', async () => {
   const { cloud, apply, plan, expiry } = await openSecret();
-  expect(codesOf((await plan({})).diagnostics)).toEqual(['FIELD_DROPPED']);
+  const keep = { dropped_fields: 'keep' };
+  expect(codesOf((await plan({}, keep)).diagnostics)).toEqual(['FIELD_DROPPED']);
   await cloud.applied();
-  expect((await plan({})).diagnostics).toMatchObject([{ detail: expect.stringContaining(String(expiry())) }]);
+  expect((await plan({}, keep)).diagnostics).toMatchObject([{ detail: expect.stringContaining(String(expiry())) }]);
   await apply({ ttl: null });
   expect(expiry()).toBeUndefined();
   expectExit(await cloud.drift(), 0);
@@ -27,6 +28,7 @@ it('keeps reminding of the expiry that a dropped ttl has left, until ttl: null e
 
 it.each([
   [{ ttl: null }, {}, undefined],
+  [{}, {}, undefined],
   [{}, { dropped_fields: 'clear' }, undefined],
   [{ ttl: null, ...DATE }, {}, DATE.expireTime],
   [DATE, { dropped_fields: 'clear' }, DATE.expireTime],
