@@ -33,7 +33,8 @@ test('a dropped field is told once, with its value and its remedy', async () => 
   const ids = numbered('jobs', 3);
   const cloud = await edited(
     ids.map((id) => topic(id, { messageRetentionDuration: '900s' })),
-    ids.map((id) => ({ ...topic(id, { labels: { team: 'web' } }), dropped_fields: 'keep' })),
+    ids.map((id) => topic(id, { labels: { team: 'web' } })),
+    { dropped_fields: 'keep' },
   );
   await cloud.applied();
   for (const verb of ['plan', 'drift']) {

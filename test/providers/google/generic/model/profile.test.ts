@@ -185,3 +185,35 @@ test.each([
 ])('%s: a cleared %s is judged as %j', (kind, path, reset) => {
   expect(resetOf(fieldOf(kind, path))).toEqual(reset);
 });
+
+/** The writable fields at any depth, down to where a type comes again. */
+function fieldsIn(outer: Field, around: readonly string[] = []): Field[] {
+  const holder = outer.innermost;
+  if (holder.type !== 'object' || around.includes(holder.typeName)) return [];
+  return holder.writableKeys.flatMap((key) => [
+    holder.at(key),
+    ...fieldsIn(holder.at(key), [...around, holder.typeName]),
+  ]);
+}
+
+test("no default that a clear may send is beyond its field's limits", () => {
+  const apis = RULE_BOOK.refinements.flatMap(({ kind }) => GENERIC_KINDS.named(kind)?.api ?? []);
+  const roots = apis.flatMap((api) => api.versions.flatMap((version) => api.collections(version))).map(Field.of);
+  const sent = roots
+    .flatMap((root) => fieldsIn(root))
+    .flatMap((field) => {
+      const { created, inherited, neverSent } = profileOf(field);
+      const value = created?.value;
+      return !value || typeof value === 'object' || inherited || neverSent ? [] : { field, text: String(value) };
+    });
+  const beyond = sent.filter(({ field, text }) => {
+    const { min = -Infinity, max = Infinity, values = [text] } = profileOf(field).limits;
+    const number = Number.parseFloat(text);
+    return (
+      (number !== 0 && (number < min || number > max)) ||
+      !values.some((one) => one.toLowerCase() === text.toLowerCase())
+    );
+  });
+  expect(sent.length).toBeGreaterThan(100);
+  expect(beyond.map(({ field, text }) => `${field.collection.kind} ${field.path} ${text}`)).toEqual([]);
+});
