@@ -20,7 +20,7 @@
 apiVersion: noetl.io/v2
 kind: Playbook
 metadata:
-  name: import-organizations-123456789012
+  name: import-organizations-123456789012-d1aeb6
 defaults:
   stack: imported
   reconcile: enforce

@@ -57,3 +57,19 @@ test("import takes one of Yandex's resources, with the steps that it needs", asy
   cloud.writeText('one.yaml', stdout);
   expectExit(await cloud.run(['adopt', 'one.yaml']), 0);
 });
+
+test('the apply of one import prunes nothing of another', async () => {
+  const projects = [{ projectId: 'acme-shop', parent: ORG, services: ['pubsub.googleapis.com'] }];
+  const { cloud, run } = await signIn({ seed: { ...SEED, projects }, quotaProject: 'acme-shop' });
+  const changesOf = async (line: string) => {
+    const { digest, steps } = JSON.parse((await run(`${line} --format json`)).stdout);
+    expectExit(await run(`${line.replace('plan', 'apply')} --confirm ${digest}`), 0);
+    return steps.map(({ change }: { change: string }) => change);
+  };
+  for (const name of [TOPIC, `${SHOP}/topics/mails`]) {
+    await cloud.outOfBand('PUT', `/v1/${name}`, {}, 'pubsub');
+    cloud.writeText('one.yaml', (await run(`import ${name} --credential gcp_adc --stack shop --short`)).stdout);
+    await changesOf('adopt one.yaml');
+    expect(await changesOf('plan one.yaml')).toEqual(['none']);
+  }
+});

@@ -46,7 +46,7 @@ test.each(FORGES)('%s: the comment names an edit of the bootstrap, and keeps its
   append('bootstrap.yaml');
   const { body, output, digest } = await plan();
   expect(body).toContain('edits <code>bootstrap.yaml</code> and <code>pipeline-access.yaml</code>');
-  expect(body).toContain('An administrator must apply it: <code>infra apply bootstrap.yaml --prune</code>');
+  expect(body).toContain('An administrator must apply it: <code>infra apply bootstrap.yaml</code>');
   expect(output).toContain('This change edits bootstrap.yaml and pipeline-access.yaml');
   expect(digest).toBe(before.digest);
   expect((await plan(`--changed-from ${base}`)).body).toMatch(/bootstrap\.yaml.*Nothing to do/s);
@@ -59,7 +59,7 @@ test('a bootstrap of another name is named, and the stack that has the usual nam
   append('bootstrap.yaml');
   expect((await plan()).body).not.toContain('administrator');
   append('infra-bootstrap.yaml');
-  expect((await plan()).body).toContain('<code>infra apply infra-bootstrap.yaml --prune</code>');
+  expect((await plan()).body).toContain('<code>infra apply infra-bootstrap.yaml</code>');
 });
 
 test.each(FORGES)('%s: the comment names a new playbook that no stack lists or uses', async (kind) => {

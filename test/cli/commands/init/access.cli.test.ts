@@ -68,7 +68,9 @@ test('it only adds, keeps what people wrote, and says how to revoke the rest', a
   expect(await derive()).toContain('No access was added');
   expect(read()).toBe(before);
   declare([BUCKET]);
-  expect(await derive()).toMatch(/storage.admin \(can grant roles.*No playbook needs.*--prune.*roles\/pubsub.editor/s);
+  expect(await derive()).toMatch(
+    /storage.admin \(can grant roles.*No playbook needs.*bootstrap.yaml.*roles\/pubsub.editor/s,
+  );
   expect(read()).toContain('# Ask Ann first.\r\n');
   expect(read('bootstrap.yaml')).toBe(bootstrap);
   const granted = await grants();

@@ -297,11 +297,11 @@ test.each([
     expect(unnamed(read(path)), path).toBe(unnamed(readFileSync(join(answered, path), 'utf8')));
 });
 
-test('only the example prunes', async () => {
+test.each(FORGES)('%s: no written file has a key or a flag for pruning', async (kind) => {
   const { written } = JSON.parse(
-    await succeed('init --ci gitlab --previews --project acme-shop --format json', { cwd }),
+    await succeed(`init --ci ${kind} --previews --project acme-shop --format json`, { cwd }),
   );
-  expect(written.filter((path: string) => /^ *prune:/m.test(read(path)))).toEqual(['playbook.yaml']);
+  expect(written.filter((path: string) => /prune:|dropped_fields|--prune/.test(read(path)))).toEqual([]);
 });
 
 test('a member who is removed from the example loses access without --prune', async () => {

@@ -92,15 +92,16 @@ describe('removal', () => {
     expect(await nameOf('acme-shop', 'google_pubsub_topic.db', 'module.db')).toBe(names[3]);
   });
 
-  test('a part clears dropped fields, no import prunes, and each says what stays', async () => {
-    const [part, whole] = [await imported(ESTATE, 'module.queue'), await imported(ESTATE)];
-    expect([part, whole].map(({ playbook: { defaults } }) => [defaults.dropped_fields, defaults.prune])).toEqual([
-      ['clear', undefined],
-      [undefined, undefined],
-    ]);
-    for (const said of [part.text, part.notes]) expect(said).toMatch(/A step that you remove stays .* --prune/);
-    for (const said of [whole.text, whole.notes])
-      expect(said).toMatch(/A step or field that you remove stays .* --prune/);
+  test('nor do two whole states of one file name', async () => {
+    const [shop, logs] = [await imported([topic('', 'db')]), await imported([topic('', 'db', 'acme-logs')])];
+    expect(shop.playbook.metadata.name).not.toBe(logs.playbook.metadata.name);
+  });
+
+  test('an import has no key for it, and says what a removal does', async () => {
+    for (const { playbook, text, notes } of [await imported(ESTATE, 'module.queue'), await imported(ESTATE)]) {
+      expect([playbook.defaults.dropped_fields, playbook.defaults.prune]).toEqual([undefined, undefined]);
+      for (const said of [text, notes]) expect(said).toContain('a step or field that you remove leaves the cloud too');
+    }
   });
 });
 
