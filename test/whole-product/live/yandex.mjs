@@ -63,7 +63,7 @@ function playbook({ name, folderId, image }, { hasCluster, hasMachine, hasContai
   const hosts = [{ zone_id: ZONE, subnet_dependency: 'subnet' }];
   const size = { version: 17, resource_preset_id: 's3-c2-m8', disk_size_gib: 10, disk_type_id: 'network-ssd' };
   const machine = [
-    step('boot', 'compute.disk', { zone_id: ZONE, size_gib: 30, image_family: 'container-optimized-image' }),
+    released('boot', 'compute.disk', { zone_id: ZONE, size_gib: 30, image_family: 'container-optimized-image' }),
     step('machine', 'compute.instance', {
       zone_id: ZONE,
       cores: 2,
