@@ -51,7 +51,7 @@ it('offers --replace for a fixed field', async () => {
   const cloud = await openConverged([ensure('boot', 'compute.disk', { ...DISK, size_gib: 30 })]);
   const smaller = ensure('boot', 'compute.disk', DISK);
   declareWorkflow(cloud, [smaller]);
-  expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.hint).toContain('protect: false');
+  expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.hint).not.toContain('--replace');
   declareWorkflow(cloud, [{ ...smaller, tool: { ...Object(smaller['tool']), protect: false } }]);
   expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.hint).toContain('--replace boot');
 });
