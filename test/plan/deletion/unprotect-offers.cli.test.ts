@@ -348,6 +348,8 @@ describe('on Yandex Cloud', () => {
     const team = await onYandex(VM);
     team.edit('boot', { image_family: 'ubuntu-2404-lts' });
     await team.follow('boot');
+    // The next plan offers the entry for the old disk.
+    await team.follow('boot');
     expect(await team.apply()).toEqual([expect.stringContaining('/dev/boot'), expect.stringContaining('/dev/vm')]);
   });
 

@@ -96,7 +96,7 @@ test('the old boot disk goes in the apply that replaces its machine, although th
   const booting = (name: string) =>
     ({
       ...MACHINE,
-      boot: ['compute.disk', { ...MACHINE['boot']?.[1], name }, { logical_id: name }],
+      boot: ['compute.disk', { ...MACHINE['boot']?.[1], name }, { logical_id: name, protect: false }],
       machine: ['compute.instance', { ...MACHINE['machine']?.[1] }, { replace: true }],
     }) as const;
   vi.useFakeTimers({ toFake: ['Date'] });

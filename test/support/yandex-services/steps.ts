@@ -377,12 +377,13 @@ export const MACHINE: Steps = {
     },
   ],
   address: ['vpc.address', { name: 'spare', zone_id: ZONE, description: 'Spare', labels: { team: 'shop' } }],
-  boot: ['compute.disk', { name: 'boot', zone_id: ZONE, image_id: IMAGE, size_gib: 20 }],
+  boot: ['compute.disk', { name: 'boot', zone_id: ZONE, image_id: IMAGE, size_gib: 20 }, { protect: false }],
   data: [
     'compute.disk',
     { name: 'data', zone_id: ZONE, blank: true, size_gib: 1860, type: 'network-ssd-io-m3', description: 'Data' },
+    { protect: false },
   ],
-  logs: ['compute.disk', { name: 'logs', zone_id: ZONE, blank: true, size_gib: 10 }],
+  logs: ['compute.disk', { name: 'logs', zone_id: ZONE, blank: true, size_gib: 10 }, { protect: false }],
   machine: [
     'compute.instance',
     {

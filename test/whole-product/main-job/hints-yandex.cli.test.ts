@@ -211,6 +211,7 @@ const scenes: Record<string, Scene<YcCloud>> = {
       (person) => person.vary('data', FAR),
     ),
     says: 'with its data',
+    announces: 'unless it is protected',
     deletes: ['it', 'boot', 'data'],
   },
   'a delete that nothing traces': {

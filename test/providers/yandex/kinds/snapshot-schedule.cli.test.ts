@@ -25,8 +25,8 @@ import { ZONE } from '../support/steps.ts';
 const WORDS = 'compute snapshot-schedule';
 const disks = (...steps: readonly string[]) => steps.map((step) => ({ disk_dependency: step }));
 const STEPS: Steps = {
-  data: ['compute.disk', { name: 'data', zone_id: ZONE, blank: true, size_gib: 10 }],
-  logs: ['compute.disk', { name: 'logs', zone_id: ZONE, blank: true, size_gib: 10 }],
+  data: ['compute.disk', { name: 'data', zone_id: ZONE, blank: true, size_gib: 10 }, { protect: false }],
+  logs: ['compute.disk', { name: 'logs', zone_id: ZONE, blank: true, size_gib: 10 }, { protect: false }],
   daily: ['compute.snapshot_schedule', { name: 'daily', cron_expression: '@daily', disks: disks('data', 'logs') }],
 };
 const withInput = (daily: object) => edited(STEPS, { daily });

@@ -35,8 +35,8 @@ describe('a machine with an auto-delete disk', () => {
   const STEPS: Steps = {
     ...only(EVERYTHING, 'net'),
     sub: ['vpc.subnet', SUBNET],
-    boot: ['compute.disk', BOOT],
-    data: ['compute.disk', { name: 'data', zone_id: ZONE, size_gib: 10, blank: true }],
+    boot: ['compute.disk', BOOT, { protect: false }],
+    data: ['compute.disk', { name: 'data', zone_id: ZONE, size_gib: 10, blank: true }, { protect: false }],
     vm: [
       'compute.instance',
       {
@@ -73,6 +73,12 @@ describe('a machine with an auto-delete disk', () => {
   test('stays for a protected disk whose step is gone', async () => {
     const cloud = await openMachine({ ...STEPS, boot: ['compute.disk', BOOT, { protect: true }] });
     expect(await deleted(cloud, 'destroy playbook.yaml')).toEqual([]);
+    declareServices(cloud, without(STEPS, 'vm', 'boot'));
+    expect(await deleted(cloud, PRUNE)).toEqual([]);
+  });
+
+  test('stays for the default protection of that disk', async () => {
+    const cloud = await openMachine({ ...STEPS, boot: ['compute.disk', BOOT] });
     declareServices(cloud, without(STEPS, 'vm', 'boot'));
     expect(await deleted(cloud, PRUNE)).toEqual([]);
   });
@@ -254,7 +260,7 @@ test('a destroy deletes an encrypted disk before its key', async () => {
   await cloud.yc('compute', 'disk', 'create', '--name', 'data', '--zone', ZONE, '--size', '10', '--kms-key-id', id);
   declareServices(cloud, {
     ...key,
-    data: ['compute.disk', { name: 'data', zone_id: ZONE, size_gib: 10, blank: true }],
+    data: ['compute.disk', { name: 'data', zone_id: ZONE, size_gib: 10, blank: true }, { protect: false }],
   });
   await cloud.applied();
   cloud.resetRequests();

@@ -67,7 +67,6 @@ const RULES: readonly (readonly [Fate, because: string, Condition])[] = [
   ],
   ['stays', 'its parent has protect: true', ({ history }) => history === 'parent-true'],
   ['stays', 'a key takes two applies', isKey],
-  ['goes', 'a Yandex disk has no default protection', ({ store }) => store === 'yandex-disk'],
   [
     'goes',
     'an entry counts in a prune and in destroy',
