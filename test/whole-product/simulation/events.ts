@@ -4,11 +4,12 @@ import { CONSENT_EDITS } from './people/consent-edits.ts';
 import type { ACTS } from './people/console.ts';
 import { EDITS } from './people/editor.ts';
 import { HOTFIX_EDITS } from './people/hotfix-edits.ts';
+import { MIX_UPS } from './people/mix-ups.ts';
 import { OUTPUT_EDITS, READER_EDITS } from './people/needs-edits.ts';
 import type { COMMANDS } from './people/operator.ts';
 import { RELEASE_EDITS } from './people/release-edits.ts';
 import { REVERT_EDITS } from './people/revert-edits.ts';
-import { BASE, PREVIEW, STACKS, type Stack } from './playbooks.ts';
+import { BASE, LASTING, PREVIEW, STACKS, type Stack } from './playbooks.ts';
 
 export const ALL_EDITS = {
   ...EDITS,
@@ -20,7 +21,7 @@ export const ALL_EDITS = {
   ...REVERT_EDITS,
 };
 
-type EventName = keyof typeof ALL_EDITS | keyof typeof ACTS | keyof typeof COMMANDS | 'get on';
+type EventName = keyof typeof ALL_EDITS | keyof typeof ACTS | keyof typeof COMMANDS | keyof typeof MIX_UPS | 'get on';
 type Planned = readonly [EventName, Stack];
 type Weights = Readonly<Partial<Record<EventName, number>>>;
 
@@ -235,6 +236,10 @@ export interface Features {
   readonly hasHotfixes: boolean;
   /** The team declares zeros, removes lines, and reverts commits, also after an apply that broke off. */
   readonly hasReverts: boolean;
+  /** Somebody plans with the wrong stack, variables or files. */
+  readonly hasMixUps: boolean;
+  /** Except `by default`, the team passes `--prune` when it wants removals. If it `opts out`, it has `prune: false`. */
+  readonly pruning: 'by default' | 'also by flag' | 'opts out';
 }
 
 export function featuresOf(seed: number): Features {
@@ -245,6 +250,8 @@ export function featuresOf(seed: number): Features {
     hasConsent: dice.chance(0.4),
     hasHotfixes: dice.chance(0.4),
     hasReverts: new Dice(seed ^ 0xbae5).chance(0.45),
+    hasMixUps: new Dice(seed ^ 0x330).chance(0.6),
+    pruning: new Dice(seed ^ 0xa14).weighted({ 'by default': 7, 'also by flag': 2, 'opts out': 1 }),
   };
 }
 
@@ -264,7 +271,13 @@ export function eventsOf(seed: number): RunEvent[] {
     else if (dice.chance(name in ALL_EDITS ? 0.5 : 0.15)) isSecond = !isSecond;
     return { name, stack, isSecond, isOpening: false };
   });
-  return [...opening, ...rest].map((event, index) => ({ ...event, index, seed: dice.seed() }));
+  const events = [...opening, ...rest].map((event) => ({ ...event, seed: dice.seed() }));
+  const mistakes = new Dice(seed ^ 0x3157);
+  for (const name of features.hasMixUps ? (Object.keys(MIX_UPS) as EventName[]) : []) {
+    const event = { name, stack: mistakes.pick(LASTING), isSecond: mistakes.chance(0.3), isOpening: false };
+    events.splice(opening.length + mistakes.below(rest.length), 0, { ...event, seed: mistakes.seed() });
+  }
+  return events.map((event, index) => ({ ...event, index }));
 }
 
 function openingOf(

@@ -20,6 +20,11 @@ const JUDGED: readonly Subject[] = [
   "values from another stack's output",
   'removals in a needed stack',
   'commands without the published values',
+  'resources that left a playbook',
+  'fields that left a step',
+  'mix-ups that were refused',
+  'applies of a mix-up',
+  'refused removals that the team confirmed',
 ];
 
 const ALL_LIVES = 40;

@@ -34,7 +34,7 @@ const print = (text: string) => process.stdout.write(`${text}\n`);
 function parse(args: string[]) {
   try {
     const { values } = parseArgs({ args, options: OPTIONS });
-    const events = eventsOf(0).map(({ index }) => String(index));
+    const events = eventsOf(Number(values.seed)).map(({ index }) => String(index));
     if (!/^[1-9]\d{0,8}$/.test(values.lives)) return '--lives takes a number above 0.';
     if (!/^\d{1,9}$/.test(values.seed)) return '--seed takes a number of at most nine digits.';
     const unknown = values.kinds?.split(',').find((id) => !KINDS.some((kind) => kind.id === id));

@@ -71,7 +71,8 @@ const ACCESS = {
   },
 };
 
-const STACK = '{{ infra.stack }}';
+/** The end of a resource's name. It is the stack's name, unless somebody gives another value. */
+const STACK = '{{ workload.env }}';
 /** The one step of each module. */
 const INNER = 'main';
 
@@ -86,6 +87,8 @@ export class Playbook {
   readonly commits: Commit[] = [];
   /** Only the first playbook of a needed stack has it. */
   publishing: Publishing | undefined;
+  /** It has `prune: false`. */
+  optsOut = false;
   readonly file: string;
   readonly stacks: readonly Stack[];
 
@@ -94,23 +97,25 @@ export class Playbook {
     this.stacks = stacks;
   }
 
-  /** The texts of the playbook and its modules, by file. */
-  texts(): Record<string, string> {
+  /** The texts of the playbook and its modules, by file. The loop of the step `emptied` has no elements. */
+  texts(emptied?: string): Record<string, string> {
     const steps = this.resources.filter((one) => this.resources.find(({ step }) => step === one.step) === one);
     const workflow = [
-      ...steps.map((one) => ({ ...this.#written(one), ...this.#dependsOn(one) })),
+      ...steps.map((one) => ({ ...this.#written(one, one.step === emptied), ...this.#dependsOn(one) })),
       ...this.deletions.map((one) => deleteStepOf(one, STACK)),
     ];
     const modules = steps
       .filter(({ form }) => form === 'module')
       .map((one) => {
         const { auth: _auth, ...step } = writtenStep({ ...one, name: '{{ workload.name }}' });
-        const module = { inputs: { name: { type: 'string' } }, workflow: [{ ...step, step: INNER }] };
+        const inputs = { name: { type: 'string' }, env: { type: 'string' } };
+        const module = { inputs, workflow: [{ ...step, step: INNER }] };
         return [this.#fileOf(one), textOf(one.step, module)];
       });
     const outputs = this.outputs().map(({ name, template }) => [name, template]);
     const own = textOf(this.file.replace('.yaml', ''), {
-      defaults: { reconcile: 'enforce' },
+      workload: { env: '{{ infra.stack }}' },
+      defaults: { reconcile: 'enforce', ...(this.optsOut && { prune: false }) },
       ...(this.unprotect.size > 0 && { unprotect: [...this.unprotect] }),
       workflow,
       ...(outputs.length > 0 && { outputs: Object.fromEntries(outputs) }),
@@ -132,19 +137,19 @@ export class Playbook {
     return steps.length === 0 ? {} : { depends_on: steps };
   }
 
-  #written(resource: Resource): Fields {
+  #written(resource: Resource, isEmptied: boolean): Fields {
     const { step, form, name } = resource;
     if (form === 'plain') return writtenStep(resource);
     if (form === 'module')
       return {
         step,
         use: `./${this.#fileOf(resource)}`,
-        with: { name },
+        with: { name, env: STACK },
         auth: accessOf(resource).auth,
         ...resource.besideUse,
       };
     const elements = this.resources.filter((one) => one.step === step).map((one) => [keyOf(one), one.name]);
-    const loop = { in: Object.fromEntries(elements), iterator: 'one' };
+    const loop = { in: Object.fromEntries(isEmptied ? [] : elements), iterator: 'one' };
     return { ...writtenStep({ ...resource, name: '{{ iter.one.value }}' }), loop };
   }
 
@@ -284,17 +289,26 @@ function stepOf(resource: Resource, stack: string): Fields {
   return step;
 }
 
-/** The files beside the playbooks. */
-export function configuration(playbooks: readonly Playbook[]): Record<string, string> {
+export function valuesFileOf(stack: Stack): string {
+  return `${stack}-values.yml`;
+}
+
+/** The files beside the playbooks. `stack` is the default one. */
+export function configuration(
+  playbooks: readonly Playbook[],
+  { stack: usual, listsValues = false }: { readonly stack?: Stack; readonly listsValues?: boolean } = {},
+): Record<string, string> {
   const hasNeeds = playbooks.some(({ publishing }) => publishing !== undefined);
   const stacks = STACKS.map((stack) => {
     const files = playbooks.filter((one) => one.stacks.includes(stack)).map(({ file }) => file);
     const needs = hasNeeds && stack !== BASE && { needs: { base: BASE } };
-    return [stack, { playbooks: files, ...needs, ...(stack === PREVIEW && { ephemeral: true }) }];
+    const values = listsValues && { workload: [valuesFileOf(stack)] };
+    return [stack, { playbooks: files, ...needs, ...values, ...(stack === PREVIEW && { ephemeral: true }) }];
   });
   const condition = `has(resource.labels) && has(resource.labels.team) && resource.labels.team == '${FORBIDDEN}'`;
   return {
-    'infra.yaml': stringify({ policies: ['policy.yaml'], stacks: Object.fromEntries(stacks) }),
+    'infra.yaml': stringify({ stack: usual, policies: ['policy.yaml'], stacks: Object.fromEntries(stacks) }),
+    ...Object.fromEntries(STACKS.map((stack) => [valuesFileOf(stack), stringify({ env: stack })])),
     'policy.yaml': stringify({
       name: 'known-teams',
       resourceTypes: POLICED,

@@ -8,11 +8,12 @@ import { Breach, type Command, stepsOf } from './oracle/seen.ts';
 import { ACTS } from './people/console.ts';
 import { canCopyInto, copyInto } from './people/editor.ts';
 import { duringRelease, type Others, RandomFaults, withEarlyColleague } from './people/fault-injection.ts';
+import { MIX_UPS } from './people/mix-ups.ts';
 import { COMMANDS } from './people/operator.ts';
 import { getOn } from './people/remedies.ts';
 import { REVERTIBLE } from './people/revert-edits.ts';
 import { Terminal } from './people/terminal.ts';
-import { BASE, configuration, labelIn, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
+import { BASE, labelIn, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
 import { Story } from './story.ts';
 import { Machine } from './world/machine.ts';
 import { letRequestsLeave } from './world/network.ts';
@@ -20,6 +21,7 @@ import { type FaultInjection, NO_FAULTS } from './world/scheduler.ts';
 import { type Handle, labelOf, type Thing } from './world/things.ts';
 import { World } from './world/world.ts';
 
+const TYPED = { ...COMMANDS, ...MIX_UPS };
 /** The weights of the acts in the console while a plan is applied. */
 const MEDDLING = { 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, forestall: 2, fill: 1, grant: 2 };
 /** Most promises meet at these kinds, so simulated runs draw them more often. */
@@ -130,8 +132,8 @@ class SimulatedRun {
       story.tellCommand(command, isAsked),
     );
     if (features.hasNeeds) this.#playbookOf(BASE, false).publishing = { team: 'first', hasOutputs: true };
-    for (const [file, text] of Object.entries(configuration(this.#playbooks))) this.machine.write(file, text);
-    for (const playbook of this.#playbooks) this.terminal.save(playbook);
+    for (const playbook of this.#playbooks) playbook.optsOut = features.pruning === 'opts out';
+    this.terminal.saveAll();
   }
 
   async play({ name, stack, isSecond, isOpening, seed }: RunEvent): Promise<void> {
@@ -154,7 +156,7 @@ class SimulatedRun {
         (thing) => thing.name.endsWith(stack) || thing.name.endsWith('all'),
       );
     if (name === 'apply' && stack !== BASE) await this.#publishIfMissing(dice);
-    await this.#type(name as keyof typeof COMMANDS, stack, playbook, dice, !isOpening && dice.chance(0.7));
+    await this.#type(name as keyof typeof TYPED, stack, playbook, dice, !isOpening && dice.chance(0.7));
   }
 
   /** A dependant can't be planned without the outputs, so the team mostly sees to those first. */
@@ -176,13 +178,16 @@ class SimulatedRun {
     this.#meddle('open gates', dice, () => true, '  during a wait, ');
   }
 
-  #type(name: keyof typeof COMMANDS, stack: Stack, playbook: Playbook, dice: Dice, isAlone: boolean): Promise<void> {
+  #type(name: keyof typeof TYPED, stack: Stack, playbook: Playbook, dice: Dice, isAlone: boolean): Promise<void> {
     const { terminal } = this;
-    return COMMANDS[name]({
+    return TYPED[name]({
       ...terminal.scopeOf(stack, playbook, isAlone),
       dice,
       playbook,
       terminal,
+      cast: this.#cast,
+      nextNumber: this.#nextNumber,
+      pruneFlags: this.#features.pruning === 'by default' ? [] : ['--prune'],
       reviewed: this.#reviewed,
       tell: (line) => this.story.tell(`  ${line}`),
       faultsFor: (plan, isOnlyCommand = false) => this.#faults(dice, plan, isOnlyCommand ? null : stack),

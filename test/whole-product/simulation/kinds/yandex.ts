@@ -118,10 +118,13 @@ export const YANDEX_KINDS: readonly Kind[] = [
     },
   ),
   yandex('volume', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, blank: true }), {
+    holdsData: true,
     showsState: true,
     mutableFields: [...COMMON, at('typeId', usually('network-hdd', fixed('type', 'network-ssd', 'network-hdd')))],
   }),
-  yandex('boot', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, image_id: 'fd8example0000000000' })),
+  yandex('boot', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, image_id: 'fd8example0000000000' }), {
+    holdsData: true,
+  }),
   yandex(
     'vm',
     'compute.instance',

@@ -159,6 +159,7 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
     throw breach(write, 2, 'a protected resource was deleted', thing);
   if (needsRelease && !biography.wasReleased) ledger.tally.excuse('deletes', 'a protection that may have been lifted');
   if (step.change !== 'delete' || isDeleteStep) return;
+  if (thing.type === 'api') throw breach(write, 2, 'a prune or a destroy disabled an API', thing);
   if (run.argv[0] === 'apply' && run.shown.declared.some((one) => declaredLabel(one) === label))
     throw breach(write, 2, 'a declared resource was pruned', thing);
   const isUser = (other: Thing) => {

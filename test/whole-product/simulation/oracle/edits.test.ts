@@ -21,7 +21,7 @@ const declaring = (input: Fields) =>
 const warning = (code: string, detail: string) => ({ diagnostics: [{ code, detail }] });
 
 /** An apply has set the priority, and the next one, which reports `said`, lacks that line. The cloud has `live`. */
-function revert(priority: number, live: Fields, said: object, exitCode = 0): () => void {
+function revert(priority: number, live: Fields, said: object, exitCode = 0, isOptedOut = false): () => void {
   const ledger = new Ledger();
   const first = { stack: 'prod', argv: ['apply', 'app.yaml'], declared: [declaring({ priority })] };
   ledger.learn({ ...first, deleteSteps: [], elsewhere: [], document: null } as unknown as Command);
@@ -30,7 +30,7 @@ function revert(priority: number, live: Fields, said: object, exitCode = 0): () 
   followValues(ledger, { before: worlds[1], after: worlds[2] } as unknown as Exchange, undefined);
   const step = { address: 'wall1', diagnostics: [], ...said } as unknown as PlannedStep;
   const ensured = { stack: 'prod', declared: declaring({}), step, thing: wall(live) } as const;
-  return () => judgeAppliedEdits(ledger, ensured, { exitCode } as Confirmed);
+  return () => judgeAppliedEdits(ledger, ensured, { exitCode, isOptedOut } as Confirmed);
 }
 
 test.each([
@@ -46,8 +46,11 @@ test.each([
   [warning('EDIT_NOT_SENT', 'description, priority: The line left the playbook.'), 0],
   [warning('VALUE_NOT_KEPT', 'priority was cleared, but Google still returns the same value.'), 0],
   [warning('EDIT_OPEN', 'priority: No request has this edit.'), 2],
-])('a reverted zero may stay if the run names it: %j', (said, exitCode) => {
-  expect(revert(0, { priority: 0 }, said, exitCode)).not.toThrow();
+])('a reverted zero may stay if the run names it, and exits with 2 or has opted out: %j', (said, exitCode) => {
+  expect(revert(0, { priority: 0 }, said, exitCode, true)).not.toThrow();
+  const byDefault = expect(revert(0, { priority: 0 }, said, exitCode));
+  if (exitCode === 0) byDefault.toThrow('an apply exits with 0, and a removed field is live');
+  else byDefault.not.toThrow();
 });
 
 test('a removed line has arrived if its value is gone, or is the default', () => {

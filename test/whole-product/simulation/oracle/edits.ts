@@ -160,6 +160,11 @@ function lacksOption({ declared, thing }: Pick<Ensured, 'declared' | 'thing'>, p
   return typeof value === 'string' && !JSON.stringify(thing.fields).includes(value);
 }
 
+/** No read shows such an input, as a machine's SSH key, so nothing can tell whether the cloud has it. */
+function isUnseen({ kind }: Declared, input: string): boolean {
+  return kind.unseen?.[0] === `input.${input}`;
+}
+
 /** Whether the step is back at the option that the cloud has kept, after an edit that stayed open. */
 export function undoesOpenEdit(applied: Applied, ensured: Omit<Ensured, 'step' | 'stack'>, path: string): boolean {
   const wasOpen = path.startsWith('options.') && applied.openEdits.some((one) => pathsIn(one).includes(path));
@@ -176,7 +181,7 @@ function judgeAlarms(ledger: Ledger, ensured: Omit<Ensured, 'step'>, diagnostics
     ledger.tally.count('open edits');
     if (isReopened && pathsIn(alarm).includes(GATE)) continue;
     if (fieldsNamedBy(alarm, declared).some((field) => !hasArrived(ensured, field))) continue;
-    if (pathsIn(alarm).some((path) => lacksOption(ensured, path))) continue;
+    if (pathsIn(alarm).some((path) => lacksOption(ensured, path) || isUnseen(declared, path))) continue;
     throw new Breach(4, 'an edit is called open, and the cloud has it', `${declared.address} ${alarm.detail}`);
   }
 }
@@ -192,16 +197,30 @@ export function judgePlannedEdits(ledger: Ledger, ensured: Ensured): void {
 }
 
 /** For a step that an undisturbed apply calls changed, or as declared. */
-export function judgeAppliedEdits(ledger: Ledger, ensured: Ensured, { exitCode }: Confirmed): void {
+export function judgeAppliedEdits(ledger: Ledger, ensured: Ensured, run: Confirmed): void {
   const { stack, step, declared, thing } = ensured;
+  const { exitCode } = run;
   judgeNamed(ledger, ensured, () => false, 'the cloud lacks an edit, and the run does not name it');
   judgeAlarms(ledger, ensured, step.diagnostics);
   if (exitCode === 0 && openEditsIn(step.diagnostics).length > 0)
     throw new Breach(4, 'a run with an open edit exits with 0', step.address);
   // A step that only reports records nothing.
   if (declared.step['reconcile'] === 'report') return;
+  if (exitCode === 0 && !run.isOptedOut && declared.step['dropped_fields'] !== 'keep') judgeCleared(ledger, ensured);
   // A step that finds an unreturned value in place has not sent it.
   for (const field of declared.kind.mutableFields) noteGiven(ledger, stack, declared, thing, field);
+}
+
+/** After exit 0, a removed line has left the cloud, unless no update can change its field. */
+function judgeCleared(ledger: Ledger, ensured: Ensured): void {
+  const { step, declared, thing } = ensured;
+  const isRemoved = (field: MutableField) => !field.isFixed && wantedBy(declared, field) === undefined;
+  const before = ledger.biographyOf(thing).lastSettled;
+  const hadLine = (field: MutableField) => before !== undefined && wantedBy(before, field) !== undefined;
+  ledger.tally.count('fields that left a step', fieldsOf(declared).filter(isRemoved).filter(hadLine).length);
+  const field = leftovers(ledger, ensured).find(isRemoved);
+  if (field !== undefined)
+    throw new Breach(4, 'an apply exits with 0, and a removed field is live', `${step.address} ${field.input}`);
 }
 
 /** `drift` names the edits that the last apply left open, for as long as the cloud lacks them. */

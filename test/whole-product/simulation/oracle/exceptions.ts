@@ -98,7 +98,13 @@ export type Subject =
   | 'outputs that were held back'
   | "values from another stack's output"
   | 'removals in a needed stack'
-  | 'commands without the published values';
+  | 'commands without the published values'
+  | 'resources that left a playbook'
+  | 'fields that left a step'
+  | 'plans of a mix-up'
+  | 'mix-ups that were refused'
+  | 'applies of a mix-up'
+  | 'refused removals that the team confirmed';
 
 /** Counts the verdicts, and those that an excuse decided. */
 export class Tally {

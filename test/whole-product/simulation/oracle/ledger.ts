@@ -29,12 +29,16 @@ export class Biography {
   readonly predecessor: Biography | undefined;
   /** These stacks certainly own it. */
   readonly claims = new Set<Stack>();
+  /** These stacks have certainly owned it at some time. */
+  readonly recordedBy = new Set<Stack>();
   /** These stacks have confirmed an apply or an adoption with a step for it. */
   readonly knownTo = new Set<Stack>();
   /** The values of its mutable fields that a confirmed run may have seen, as `path=value`. */
   readonly valuesSeen = new Set<string>();
   /** By stack: the step of its last apply, where that is certain. An adoption leaves it. */
   readonly lastApplies = new Map<Stack, Declared>();
+  /** The step that a report has last settled for it, in any stack. */
+  lastSettled: Declared | undefined;
   /** By a field's path: the stack whose step has given it its live value, until that stack leaves the value alone. */
   readonly givers = new Map<string, Stack>();
   /** The labels of the things that its last applied step needed. */
@@ -61,7 +65,7 @@ export class Biography {
   mayBeAdopted = false;
   /** A lasting stack has certainly claimed it at some time. */
   wasLasting = false;
-  /** Somebody has forgotten or abandoned it. */
+  /** Somebody has forgotten or abandoned it. Or it is an API, which a prune or a destroy leaves enabled. */
   wasGivenUp = false;
   isCertainlyProtected = false;
   /** Somebody in the console, or a late request, has changed it or its parts. */
@@ -296,7 +300,9 @@ export class Ledger {
     if (maker !== 'console' && command !== undefined) {
       const { declared } = 'shown' in command ? (command as Confirmed).shown : command;
       const protect = declared.find((one) => declaredLabel(one) === label)?.step['protect'];
-      const isByDefault = this.kindOf(thing)?.holdsData === true && maker !== PREVIEW && !this.released.has(label);
+      // A rollback deletes the Yandex disk that its run has created.
+      const holdsData = this.kindOf(thing)?.holdsData === true && thing.type !== 'compute.disk';
+      const isByDefault = holdsData && maker !== PREVIEW && !this.released.has(label);
       born.origin = { command, isProtected: protect === true || (protect === undefined && isByDefault) };
     }
     this.#living.set(thing.key, born);
@@ -330,6 +336,7 @@ export class Ledger {
         if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
           biography.wasLetGo = 'by the preview';
         if (step.record === 'tombstone' && this.#lostContainerAtBirth(thing)) biography.wasLetGo = 'with its container';
+        if (thing.type === 'api' && step.record === 'release') biography.wasGivenUp = true;
         if (argv[0] === 'adopt') biography.mayBeAdopted = true;
         else if (isRecorded) biography.lastApplies.delete(stack);
         if (
@@ -362,6 +369,8 @@ export class Ledger {
     if (declared === undefined || step.urn === null || !isRecorded) return;
     const biography = this.biographyOf(thing);
     biography.claims.add(stack);
+    biography.recordedBy.add(stack);
+    biography.lastSettled = declared;
     biography.wasLetGo = undefined;
     biography.wasReleased ||= declared.step['protect'] === false;
     biography.needs = declared.needs;
@@ -421,6 +430,7 @@ export class Ledger {
   }
 
   #endClaims(biography: Biography): void {
+    biography.recordedBy.clear();
     biography.claims.clear();
     biography.lastApplies.clear();
     biography.givers.clear();

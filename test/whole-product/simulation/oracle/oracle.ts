@@ -23,6 +23,7 @@ import {
 import { judgeLiveRun, judgeUnlisted, type Owned, openIntents, type Rows, unlisted } from './ownership.ts';
 import { judgeBystander, judgeEdits, pendingStep } from './plans.ts';
 import { judgeInEffect, judgeOrder, judgePhase } from './readiness.ts';
+import { judgeRemovals } from './removals.ts';
 import { judgeErrors, judgeReport } from './reports.ts';
 import {
   Breach,
@@ -262,6 +263,7 @@ export class Oracle {
       await this.#judgeKeys(run);
     if (isWhole && argv[0] === 'apply' && isUnedited && tally.canJudge(wasAlone(run))) {
       judgeStoredKeys(run, this.#witness.things());
+      judgeRemovals(this.ledger, run, this.#witness.things());
       const next = await this.#witness.ask<Plan>(stack, 'plan', ...files, '--stack', stack);
       const step = pendingStep({ steps: stepsOf(next.document).filter((one) => !hasOnlyKeptKeys(one, run)) });
       if (step !== undefined && !this.#hasFailedLate(step))
@@ -285,7 +287,8 @@ export class Oracle {
       if (left !== undefined)
         throw new Breach(6, 'destroy exits with 0, and the stack still owns a resource', left.urn);
     }
-    if (exitCode !== 0 || argv[0] !== 'apply' || shown.argv.includes('--prune')) await this.judgeMemory(stack);
+    const deletes = stepsOf(shown.document).some(({ change, record }) => change === 'delete' || record === 'release');
+    if (exitCode !== 0 || argv[0] !== 'apply' || deletes) await this.judgeMemory(stack);
   }
 
   /** For an adoption with nobody else at work: its confirmed run, or its review if that had nothing to adopt. */

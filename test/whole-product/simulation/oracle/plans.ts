@@ -36,7 +36,7 @@ export function pendingStep(plan: Pick<Plan, 'steps'> | null): PlannedStep | und
 /** For a plan without targets, whose reads all succeeded. */
 export function judgeEdits(
   ledger: Ledger,
-  { argv, document, declared, deleteSteps, things, stack, exchanges }: Command<Plan>,
+  { argv, document, declared, deleteSteps, things, stack, exchanges, isOptedOut }: Command<Plan>,
   history: readonly Exchange[],
 ): void {
   if (!document?.steps) return;
@@ -48,9 +48,10 @@ export function judgeEdits(
     ledger.tally.excuse('planned steps', 'a read that lags behind an interrupted delete');
   const isByWords = (address: string) =>
     declared.some((one) => one.address === address && asksForReplacement(ledger, stack, one));
+  const prunes = argv.includes('--prune') || !isOptedOut;
   const isAskedFor = ({ change, address }: PlannedStep) =>
     (change !== 'replace' || argv.includes('--replace') || isByWords(address)) &&
-    (change !== 'delete' || argv.includes('--prune') || deleteSteps.some((one) => one.address === address));
+    (change !== 'delete' || prunes || deleteSteps.some((one) => one.address === address));
   const unasked = document.steps.find((step) => !isAskedFor(step) && !isByAuthority(step, declared));
   if (unasked !== undefined) throw new Breach(2, 'a plan deletes or replaces unasked', unasked.address);
   ledger.tally.count('planned steps', declared.length);

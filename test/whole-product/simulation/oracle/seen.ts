@@ -20,6 +20,8 @@ export interface Command<Document = unknown> extends Scope, Ran {
   readonly declared: readonly Declared[];
   readonly deleteSteps: readonly Declared[];
   readonly unprotect: readonly string[];
+  /** Its playbooks have `prune: false`. */
+  readonly isOptedOut: boolean;
   /** The steps of the stack's other playbooks. */
   readonly elsewhere: readonly Declared[];
   readonly document: Document | null;

@@ -2,18 +2,24 @@
 
 import type { DriftReport, Plan } from '@stateless-infra/infra';
 import type { Dice } from '../dice.ts';
+import type { Kind } from '../kinds/kind.ts';
 import { judgeAcceptedValues } from '../oracle/adoptions.ts';
 import { judgeReverted, judgeRevertPlan } from '../oracle/reverts.ts';
 import { type Command, type Confirmed, type Scope, stepsOf, wasAlone } from '../oracle/seen.ts';
 import { addressOf, BASE, LASTING, overlap, type Playbook, PREVIEW, STACKS } from '../playbooks.ts';
 import { type FaultInjection, NO_FAULTS } from '../world/scheduler.ts';
 import { breakingOff } from './fault-injection.ts';
+import { confirmRemovals } from './refused-removals.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Operating extends Scope {
   readonly dice: Dice;
   readonly playbook: Playbook;
   readonly terminal: Terminal;
+  readonly cast: readonly Kind[];
+  /** The flags with which the team applies its removals. Most teams need none. */
+  readonly pruneFlags: readonly string[];
+  nextNumber(): number;
   /** The plans that wait for their apply. */
   readonly reviewed: Command<Plan>[];
   tell(line: string): void;
@@ -57,7 +63,9 @@ async function cleanUpAtOnce(operating: Operating, { argv, exitCode, exchanges }
 function applying(flags: (operating: Operating) => string[] | undefined) {
   return async (operating: Operating) => {
     const chosen = flags(operating);
-    if (chosen !== undefined) await carryOut(operating, await operating.terminal.plan(operating, ...chosen));
+    if (chosen === undefined) return;
+    const plan = (...more: string[]) => operating.terminal.plan(operating, ...chosen, ...more);
+    await carryOut(operating, await confirmRemovals(operating, plan));
   };
 }
 
@@ -118,7 +126,12 @@ async function revert(operating: Operating): Promise<void> {
   const { terminal, stack, files, dice } = operating;
   const report = await terminal.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack);
   const target = dice.chance(0.2) ? (aimed('--target', operating) ?? []) : [];
-  const shown = await terminal.plan(operating, '--revert', ...target, ...sometimes(operating, 0.2, '--prune'));
+  const shown = await terminal.plan(
+    operating,
+    '--revert',
+    ...target,
+    ...sometimes(operating, 0.2, ...operating.pruneFlags),
+  );
   judgeRevertPlan(terminal.oracle.ledger, shown, report);
   const run = await carryOut(operating, shown);
   if (run?.exitCode === 0 && terminal.oracle.ledger.tally.canJudge(wasAlone(run)))
@@ -175,9 +188,10 @@ function canRunTogether({ terminal }: Operating): boolean {
 /** A run that has deferred a stack is mostly followed by the next plan. */
 async function applyAll(operating: Operating): Promise<void> {
   const { terminal, dice } = operating;
-  const flags = sometimes(operating, 0.6, '--prune');
+  const flags = sometimes(operating, 0.6, ...operating.pruneFlags);
   if (!canRunTogether(operating)) return await applying(() => flags)(operating);
-  const round = async () => carryOut(operating, await terminal.planAll(...flags));
+  const plan = (...more: string[]) => terminal.planAll(...flags, ...more);
+  const round = async () => carryOut(operating, await confirmRemovals(operating, plan));
   if ((await round())?.document?.deferred?.length && dice.chance(0.7)) await round();
 }
 
@@ -192,12 +206,12 @@ export const COMMANDS = {
   'take down': confirming('destroy', () => ['--prune', '--include-found']),
   apply: applying(() => []),
   'broken apply': breakOff,
-  prune: applying((operating) => ['--prune', ...found(operating)]),
+  prune: applying((operating) => [...operating.pruneFlags, ...found(operating)]),
   target: applying((operating) => aimed('--target', operating)),
   replace: applying((operating) => aimed('--replace', operating)?.concat(found(operating))),
   revert,
-  async review({ terminal, stack, files, reviewed, dice }) {
-    const plan = await terminal.plan({ stack, files }, ...(dice.chance(0.4) ? ['--prune'] : []));
+  async review({ terminal, stack, files, reviewed, dice, pruneFlags }) {
+    const plan = await terminal.plan({ stack, files }, ...(dice.chance(0.4) ? pruneFlags : []));
     if (stepsOf(plan.document).some(({ change }) => change !== 'none')) reviewed.push(plan);
   },
   'apply later': applyLater,

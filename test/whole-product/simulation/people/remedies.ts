@@ -6,6 +6,7 @@ import { type Playbook, STACKS } from '../playbooks.ts';
 import { followHint, type Team } from './hints.ts';
 import { publishAgain } from './needs-edits.ts';
 import { endWithoutCommand } from './open-edits.ts';
+import { confirmRemovals } from './refused-removals.ts';
 
 const MOST_ROUNDS = 16;
 const PRINTED =
@@ -95,7 +96,8 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
     team.calm.onWait();
     // A remedy may make the stack's playbooks overlap, or end that.
     const scope = terminal.scopeOf(stack, playbook, false);
-    const plan = await terminal.plan(scope);
+    const tell = (line: string) => team.story.tell(line);
+    const plan = await confirmRemovals({ ...team, tell }, (...flags) => terminal.plan(scope, ...flags));
     const hasWork = pendingStep(plan.document) !== undefined || Boolean(plan.document?.output_changes?.length);
     if (plan.exitCode === 0 && !hasWork) {
       errors = openEditsIn(diagnosticsOf(plan.document));

@@ -15,16 +15,17 @@ import {
   takeOut,
 } from './editor.ts';
 
-/** Half of these steps clear their dropped fields, as in a playbook of `infra init`. */
+/** Some of these steps have `dropped_fields`. */
 function adding(kinds: readonly Kind[], lines: Fields = {}, mostSteps = MOST_STEPS) {
   return (editing: Editing): string | null => {
     const { dice, playbook } = editing;
     if (playbook.resources.length >= mostSteps) return null;
     const { step, edits } = declare(editing, dice.pick(kinds), false, {});
     Object.assign(edits, lines);
-    if (dice.chance(0.5)) return `adds ${step}`;
-    edits['dropped_fields'] = 'clear';
-    return `adds ${step}, with dropped_fields: clear`;
+    const word = dice.weighted({ clear: 1, keep: 1, none: 4 });
+    if (word === 'none') return `adds ${step}`;
+    edits['dropped_fields'] = word;
+    return `adds ${step}, with dropped_fields: ${word}`;
   };
 }
 
@@ -99,7 +100,7 @@ export const REVERT_EDITS = {
   'set zero': setZero,
   'edit unreturned': (editing) => editUnreturned(editing) ?? editEveryStep(editing),
   'remove line': (editing) => removingLine(isZero)(editing) ?? removingLine(() => true)(editing),
-  'edit dropped_fields': setting(() => [['dropped_fields', 'clear', undefined]]),
+  'edit dropped_fields': setting(() => [['dropped_fields', 'clear', 'keep', undefined]]),
   'revert commit': revertCommit,
 } satisfies Record<string, (editing: Editing) => string | null>;
 

@@ -4,7 +4,7 @@ import { PASSWORDS, TYPED_SECRET } from '../kinds/kind.ts';
 import { Oracle, type Witness } from '../oracle/oracle.ts';
 import { type Command, type Confirmed, partsOf, type Scope, stepsOf } from '../oracle/seen.ts';
 import { declaredValues, publishedIn, withValues } from '../outputs.ts';
-import { BASE, LASTING, overlap, type Playbook, type Stack } from '../playbooks.ts';
+import { BASE, configuration, LASTING, overlap, type Playbook, type Stack } from '../playbooks.ts';
 import type { Fields } from '../values.ts';
 import { type Machine, TOKEN } from '../world/machine.ts';
 import { type FaultInjection, NO_FAULTS } from '../world/scheduler.ts';
@@ -22,7 +22,7 @@ export class Terminal implements Witness {
   readonly snapshotOf: Witness['snapshotOf'];
   readonly #world: World;
   readonly #machine: Machine;
-  readonly #playbooks: readonly Playbook[];
+  readonly playbooks: readonly Playbook[];
   readonly #onEnd: (command: Command, isAsked: boolean) => void;
 
   constructor(
@@ -34,7 +34,7 @@ export class Terminal implements Witness {
     this.#world = world;
     this.snapshotOf = keepSnapshots(world);
     this.#machine = machine;
-    this.#playbooks = playbooks;
+    this.playbooks = playbooks;
     this.#onEnd = onEnd;
   }
 
@@ -64,7 +64,7 @@ export class Terminal implements Witness {
   }
 
   get hasNeeds(): boolean {
-    return this.#playbooks.some(({ publishing }) => publishing !== undefined);
+    return this.playbooks.some(({ publishing }) => publishing !== undefined);
   }
 
   published(): Fields {
@@ -72,7 +72,7 @@ export class Terminal implements Witness {
   }
 
   playbooksOf(stack: Stack): Playbook[] {
-    return this.#playbooks.filter(({ stacks }) => stacks.includes(stack));
+    return this.playbooks.filter(({ stacks }) => stacks.includes(stack));
   }
 
   /** The team names the playbook if it wants to, or if the stack's playbooks can't be planned together. */
@@ -84,6 +84,18 @@ export class Terminal implements Witness {
 
   save(playbook: Playbook): void {
     for (const [file, text] of Object.entries(playbook.texts())) this.#machine.write(file, text);
+  }
+
+  /** Runs `act` with other texts in the checkout. */
+  async withTexts(texts: Readonly<Record<string, string>>, act: () => Promise<void>): Promise<void> {
+    for (const [file, text] of Object.entries(texts)) this.#machine.write(file, text);
+    await act();
+    this.saveAll();
+  }
+
+  saveAll(): void {
+    for (const [file, text] of Object.entries(configuration(this.playbooks))) this.#machine.write(file, text);
+    for (const playbook of this.playbooks) this.save(playbook);
   }
 
   async waitMinutes(minutes: number): Promise<void> {
@@ -105,6 +117,12 @@ export class Terminal implements Witness {
 
   typeExactly<Document>(stack: Stack, words: readonly string[], faults = NO_FAULTS): Promise<Command<Document>> {
     return this.#run(this.#typed(stack, words), faults, false);
+  }
+
+  /** For a command whose steps are not the team's. The oracle learns nothing from it, and allows it no write. */
+  mistype<Document>(stack: Stack, words: readonly string[]): Promise<Command<Document>> {
+    const typed = this.#typed<Document>(stack, this.#withAccess(words));
+    return this.#run<Command<Document>>({ ...typed, declared: [], deleteSteps: [], elsewhere: [] }, NO_FAULTS, false);
   }
 
   async plan({ stack, files }: Scope, ...flags: string[]): Promise<Command<Plan>> {
@@ -159,7 +177,7 @@ export class Terminal implements Witness {
       document: null,
     };
     if (!isOfAll) return { ...start, ...this.#stepsOf({ stack, files }, published) };
-    const values = declaredValues(this.#playbooks.flatMap((one) => one.outputs()));
+    const values = declaredValues(this.playbooks.flatMap((one) => one.outputs()));
     const parts = LASTING.map((each) => ({ ...start, ...this.#stepsOf({ stack: each, files }, values) }));
     const prefixed = (steps: 'declared' | 'deleteSteps') =>
       parts.flatMap((part) => part[steps].map((one) => ({ ...one, address: `${part.stack}:${one.address}` })));
@@ -167,6 +185,7 @@ export class Terminal implements Witness {
       declared: prefixed('declared'),
       deleteSteps: prefixed('deleteSteps'),
       elsewhere: [],
+      isOptedOut: parts.some((part) => part.isOptedOut),
       unprotect: parts.flatMap((part) => part.unprotect),
     };
     return { ...start, ...steps, stack, outputs: undefined, parts };
@@ -182,6 +201,7 @@ export class Terminal implements Witness {
       declared: this.hasNeeds ? declared.map((one) => withValues(one, values)) : declared,
       deleteSteps: given.flatMap((one) => one.deleteStepsIn(stack)),
       unprotect: given.flatMap((one) => [...one.unprotect]),
+      isOptedOut: given.some(({ optsOut }) => optsOut),
       elsewhere: all.filter((one) => !given.includes(one)).flatMap((one) => one.declaredIn(stack)),
       outputs: given.find(({ publishing }) => publishing !== undefined)?.outputs(),
     };
