@@ -102,7 +102,9 @@ test("the making passes to a stack that has the resource under the project's num
   cloud.write({ steps: api('acme-web', 'run'), defaults: { stack: 'prod' } });
   await cloud.applied('--prune');
   expect(cloud.enabledServices('acme-web')).toContain('redis.googleapis.com');
-  expectExit(await destroyed(cloud, 'dev', api(NUMBER, 'redis')), 0);
+  cloud.declare(api(NUMBER, 'redis'), { stack: 'dev' });
+  cloud.switchToNoetl();
+  await cloud.confirm('destroy playbook.yaml');
   expect(cloud.enabledServices('acme-web')).not.toContain('redis.googleapis.com');
 });
 

@@ -188,7 +188,7 @@ describe('two previews that declare the same', () => {
     for (const stack of ['pr-1', 'pr-2']) await expectNoWrite(stacks, `apply --stack ${stack}`, 0);
   });
 
-  test('API and grant share them, and the last one removes them', async () => {
+  test('API and grant share them, and the last one removes the grant', async () => {
     const stacks = await openStacks();
     const step = (name: string, action: string, input: object) => ({
       step: name,
@@ -202,7 +202,7 @@ describe('two previews that declare the same', () => {
     ]);
     for (const stack of ['pr-1', 'pr-2']) await stacks.confirmFlat(`apply --stack ${stack}`);
     await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
-    expect(await stacks.confirmFlat('destroy --stack pr-2')).toContain('2 deleted');
+    expect(await stacks.confirmFlat('destroy --stack pr-2')).toContain('1 deleted, 1 left enabled');
   });
 });
 

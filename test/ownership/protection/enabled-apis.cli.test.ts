@@ -163,7 +163,7 @@ it("is disabled by the prune and the destroy of NoETL's playbook", async () => {
   const cloud = await applied();
   const asNoetl = (steps: Parameters<Cloud['declare']>[0]) => {
     cloud.declare(steps);
-    cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('infra/v1', 'noetl.io/v2'));
+    cloud.switchToNoetl();
   };
   asNoetl([apis(PUBSUB), TOPIC]);
   await cloud.applied('--prune');

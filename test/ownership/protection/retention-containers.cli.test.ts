@@ -146,7 +146,7 @@ it("deletes a declared project's undeclared contents, unless a fact protects the
   const declared = project('web', { project_id: 'acme-web', parent: ORG });
   const other = grant('other', { organization: ORG, ...MEMBER });
   for (const [web, steps, going] of [
-    [BY_DEFAULT, [declared], [URN.billing, URN.dns]],
+    [BY_DEFAULT, [declared], [URN.billing]],
     [{ ...WEB, protect: true }, [declared], []],
     [BY_DEFAULT, [other], []],
   ] as const) {
@@ -163,7 +163,8 @@ it('destroy keeps the service and billing link of a project protected by default
     const cloud = await opened([BY_DEFAULT, factOf(URN.dns, DNS), factOf(URN.billing, LINK)], ['prod', some]);
     const ended = await cloud.run(['destroy', '0.yaml', '--format', 'json', '--detailed-exitcode']);
     expectExit(ended, 2);
-    expect(JSON.parse(ended.stdout).summary).toMatchObject({ delete: 0, held: some.length });
+    // Without its project, the service stays enabled, and only its claim ends.
+    expect(JSON.parse(ended.stdout).summary).toMatchObject({ delete: 0, held: some === steps ? 3 : 1 });
   }
 });
 

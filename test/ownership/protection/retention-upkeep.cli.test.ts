@@ -134,18 +134,15 @@ const CASES: readonly (readonly [string, Step, readonly Step[], readonly Step[]]
   ],
 ];
 
-/** Only such a playbook disables the APIs that nothing needs. */
-const asNoetl = (cloud: Cloud) =>
-  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('infra/v1', 'noetl.io/v2'));
-
+// Only a NoETL playbook disables the APIs that nothing needs.
 it.each(CASES)('destroy keeps what %s needs, declared or not', async (_, kept, needed, others) => {
   const cloud = await openTwoProjects([...needed, kept, ...others]);
-  asNoetl(cloud);
+  cloud.switchToNoetl();
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 2);
   expect(deletedBy(done.document)).toEqual(others.map(({ step }) => step).sort());
   cloud.write({ steps: needed, defaults: { stack: 'prod' } });
-  asNoetl(cloud);
+  cloud.switchToNoetl();
   cloud.resetRequests();
   await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(cloud.writes).toEqual([]);
@@ -154,7 +151,7 @@ it.each(CASES)('destroy keeps what %s needs, declared or not', async (_, kept, n
 it.each(CASES)('a prune keeps what %s needs', async (_, kept, needed, others) => {
   const cloud = await openTwoProjects([...needed, kept, ...others]);
   cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-  asNoetl(cloud);
+  cloud.switchToNoetl();
   const { report } = await cloud.converge('--prune');
   expect(deletedBy(report)).toEqual(others.map(({ step }) => step).sort());
 });

@@ -85,7 +85,7 @@ it("keeps a protected project's contents when the project is in another playbook
   const project = 'google:cloudresourcemanager:project:acme-web';
   cloud.write({ defaults: { stack: 'prod' }, steps: steps(undefined).filter(({ step }) => inside.includes(step)) });
   const planned = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
-  expect(planned.document.summary).toMatchObject({ held: 4, delete: 0 });
+  expect(planned.document.summary).toMatchObject({ held: 2, none: 2, delete: 0 });
   expect(stepAt(planned.document, 'team').held).toBe(`kept with ${project}, which is protected`);
   // Another stack may destroy its own resources in the project: default protection covers only the owner's.
   cloud.write({
@@ -93,6 +93,7 @@ it("keeps a protected project's contents when the project is in another playbook
     steps: [enable('own', { project_id: 'acme-web', service: 'run.googleapis.com' })],
   });
   await cloud.applied();
+  cloud.switchToNoetl();
   const theirs = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(theirs.document.summary).toMatchObject({ held: 0, delete: 1 });
 });

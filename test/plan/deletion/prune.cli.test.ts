@@ -114,6 +114,7 @@ it('holds a protected project with its contents, also when only those are target
   expect(stepAt(applied.report, OLD_PROJECT).diagnostics).toMatchObject([
     { code: 'NOT_PRUNED', hint: expect.stringContaining('protect: false') },
   ]);
+  cloud.switchToNoetl();
   expectExit(await cloud.converge('--prune', '--target', 'apis'), 2);
   expect(cloud.writes).toEqual([]);
 });
@@ -206,8 +207,9 @@ it.each([
   ['the API of a declared topic', [PUBSUB, events()], [events()]],
   ['the API of a protected topic', [PUBSUB, events({ protect: true })], []],
   ['the account of a declared grant', [APIS, ROBOT, ROBOT_READS], [ROBOT_READS]],
-])('holds %s', async (_what, before, after) => {
+])("holds %s in NoETL's playbook", async (_what, before, after) => {
   const cloud = await edited([old(), ...before], [old(), ...after]);
+  cloud.switchToNoetl();
   const applied = await cloud.converge('--prune');
   expect(cloud.writes).toEqual([]);
   expectExit(applied, 2);

@@ -65,6 +65,11 @@ export abstract class AnyCloud {
     return readFileSync(join(this.folder, file), 'utf8');
   }
 
+  /** Makes the playbook NoETL's, whose prune and destroy disable APIs. It must have long steps and a `kind`. */
+  switchToNoetl(): void {
+    this.writeText('playbook.yaml', this.readText('playbook.yaml').replace('infra/v1', 'noetl.io/v2'));
+  }
+
   run(argv: readonly string[], env: Variables = {}): Promise<Ended> {
     return this.runs(argv, { cwd: this.folder, env: this.env(env) });
   }

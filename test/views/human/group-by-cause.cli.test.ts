@@ -91,7 +91,7 @@ test('the destroy of a NoETL playbook warns once of all the APIs that it disable
   const services = ['tasks', 'trace', 'profiler'].map((name) => `cloud${name}.googleapis.com`);
   write(cloud, enable('apis', { project_id: PROJECT.replace('projects/', ''), services }));
   await cloud.applied();
-  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('infra/v1', 'noetl.io/v2'));
+  cloud.switchToNoetl();
   const { stdout, stderr } = await cloud.run(['destroy', 'playbook.yaml']);
   expect([stdout, stderr].map((text) => timesIn(text, '[STOPS_WORKLOADS]'))).toEqual([1, 1]);
   for (const service of services) expect(stdout.slice(stdout.indexOf('Stopped services'))).toContain(service);
