@@ -9,7 +9,7 @@ const apis = (...services: readonly string[]) => enable('apis', { project_id: 'a
 const TOPIC = google('orders', 'pubsub.topics.ensure', { name: 'projects/acme-web/topics/orders' });
 
 /** The project exists, and has the `enabled` APIs before the stack's first apply. */
-async function applied(enabled: readonly string[] = []): Promise<Cloud> {
+async function openWithApis(enabled: readonly string[] = []): Promise<Cloud> {
   const cloud = await openCloudInside({
     seed: { projects: [{ projectId: 'acme-web', parent: ORG, billingAccountName: ACCOUNT, services: [...enabled] }] },
   });
@@ -32,7 +32,7 @@ describe.each([
   ['adopted', [DNS, PUBSUB], true],
 ])('an API that the stack has %s', (_, enabled, adopts) => {
   async function opened(): Promise<Cloud> {
-    const cloud = await applied(enabled);
+    const cloud = await openWithApis(enabled);
     if (adopts) await cloud.confirm('adopt playbook.yaml --include-found');
     return cloud;
   }
@@ -62,7 +62,7 @@ describe.each([
 });
 
 it('says so in the plan and in the result, and the digest covers the end of the claim', async () => {
-  const cloud = await applied();
+  const cloud = await openWithApis();
   cloud.declare([apis(PUBSUB), TOPIC]);
   const { plan } = await cloud.plan();
   const shown = await textOf(cloud, 'plan playbook.yaml');
@@ -73,14 +73,14 @@ it('says so in the plan and in the result, and the digest covers the end of the 
 });
 
 it('records an API as gone that somebody has disabled', async () => {
-  const cloud = await applied();
+  const cloud = await openWithApis();
   await cloud.outOfBand('POST', `/v1/projects/acme-web/services/${DNS}:disable`, {});
   cloud.declare([apis(PUBSUB), TOPIC]);
   expect(stepAt(await cloud.applied(), urnOf(DNS))).toMatchObject({ outcome: 'absent', record: 'tombstone' });
 });
 
 it('ends the claim on a leftover without --prune', async () => {
-  const cloud = await applied();
+  const cloud = await openWithApis();
   cloud.declare([apis(PUBSUB), TOPIC]);
   await cloud.applied('--no-prune');
   expect(await ownedIn(cloud)).toContain(urnOf(DNS));
@@ -90,7 +90,7 @@ it('ends the claim on a leftover without --prune', async () => {
 });
 
 it('holds the end of the claim in a playbook that only reports', async () => {
-  const cloud = await applied();
+  const cloud = await openWithApis();
   cloud.declare([apis(PUBSUB), TOPIC], { reconcile: 'report' });
   for (const flags of ['', ' --prune']) {
     const shown = await textOf(cloud, `plan playbook.yaml${flags}`);
@@ -116,7 +116,7 @@ it.each(['pr-1', 'retired'])('stays enabled when the stack %s is destroyed from 
 });
 
 it('stays out of a clean-up, whose hint ends the claim', async () => {
-  const cloud = await applied();
+  const cloud = await openWithApis();
   cloud.declare([apis(PUBSUB)]);
   const report = await cloud.json('orphans playbook.yaml --plan-destroy clean-up.yaml');
   await cloud.confirm('apply clean-up.yaml');
@@ -160,7 +160,7 @@ describe("an API of the stack's own project", () => {
 });
 
 it("is disabled by the prune and the destroy of NoETL's playbook", async () => {
-  const cloud = await applied();
+  const cloud = await openWithApis();
   const asNoetl = (steps: Parameters<Cloud['declare']>[0]) => {
     cloud.declare(steps);
     cloud.switchToNoetl();

@@ -69,20 +69,20 @@ describe('a Yandex disk', () => {
 });
 
 describe("the disk of NoETL's gateway", () => {
-  async function applied(): Promise<YcCloud> {
+  async function openGateway(): Promise<YcCloud> {
     const cloud = await openYcCloudInside();
     await cloud.applied();
     return cloud;
   }
 
   test('is destroyed', async () => {
-    const cloud = await applied();
+    const cloud = await openGateway();
     await cloud.confirm('destroy playbook.yaml');
     expect(disksOf(cloud)).toBe(0);
   });
 
   test('stays out of a clean-up, and is pruned', async () => {
-    const cloud = await applied();
+    const cloud = await openGateway();
     const urn = urnOf('compute', 'disk', 'boot-disk');
     cloud.gateway(UP_TO_THE_SUBNET);
     await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
