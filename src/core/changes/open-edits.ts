@@ -12,6 +12,8 @@ export interface OpenEdit extends UnsentEdit {
   readonly live?: Json | undefined;
   /** Of the value that stays. */
   readonly danger: DangerKind | null;
+  /** How to get it into the cloud, if its kind knows a better way than its `sort` has. */
+  readonly remedy?: string;
   /** Only for a `KeptField`, which has its own ways to end. */
   readonly way?: string;
 }

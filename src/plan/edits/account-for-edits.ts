@@ -189,7 +189,9 @@ function stillOpen({ item, live, declared }: PlannedStep, owned: Owned): readonl
 function openEdit(read: ReadEvidence | null, declared: Json, edit: InputEdit): OpenEdit {
   const { keys, before } = edit;
   const [live, danger] = [read?.shownValue(edit), read?.dangerOf(edit) ?? null];
-  return { path: pathOf(declared, edit), keys, former: before, sort: sortOf(edit, read), live, danger };
+  const sort = sortOf(edit, read);
+  const remedy = sort === 'removed' ? read?.remedyFor(edit) : undefined;
+  return { path: pathOf(declared, edit), keys, former: before, sort, live, danger, ...(remedy && { remedy }) };
 }
 
 function sortOf(edit: InputEdit, read: ReadEvidence | null): OpenEdit['sort'] {

@@ -58,6 +58,10 @@ export class ReadEvidence {
     return dangersBetween(catalogue, declaration.action.resourceType, sides).find(isStandingDanger)?.kind ?? null;
   }
 
+  remedyFor({ keys: [field = ''] }: InputEdit): string | undefined {
+    return this.#read.live.unsentFields?.[field]?.remedy;
+  }
+
   /** The live value in the edit's place, if any report may show it. */
   shownValue({ keys, field, before }: InputEdit): Json | undefined {
     const { catalogue, declaration, live } = this.#read;

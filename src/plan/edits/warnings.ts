@@ -44,7 +44,8 @@ const SORTS: Readonly<Record<OpenEdit['sort'], { readonly state: string; readonl
 export function openEditWarning(edit: OpenEdit, selection: readonly Word[]): Diagnostic {
   const detail = `${edit.path}: ${stateOf(edit)}`;
   const hint =
-    edit.way ?? advice`${SORTS[edit.sort].way} To accept the resource as it is: ${infra('adopt', ...selection)}`;
+    edit.way ??
+    advice`${edit.remedy ?? SORTS[edit.sort].way} To accept the resource as it is: ${infra('adopt', ...selection)}`;
   return diagnostic('EDIT_OPEN', detail, { hint, inReport: { openEdit: edit.path } });
 }
 

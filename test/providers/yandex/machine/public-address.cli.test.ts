@@ -132,10 +132,14 @@ describe('one apply', () => {
 
   test('prunes no address that nat: true keeps', async () => {
     const cloud = await OPEN.one();
+    const { said } = await planOf(cloud, site(DYNAMIC), '--no-prune');
+    expect(said).toMatch(/^EDIT_NOT_SENT: .*keeps its reserved one\. For a dynamic one, first apply nat: false/);
     const kept = await planOf(cloud, without(site(DYNAMIC), 'one'), '--prune');
-    expect(kept.said).toMatch(/^EDIT_NOT_SENT: .*keeps its reserved one\. For a dynamic one, first apply nat: false/);
+    expect(kept.said).toMatch(/^EDIT_OPEN: address_id: .* For a dynamic one, first apply nat: false\. To accept/);
     await cloud.apply(kept.digest, '--prune');
     expect([machineVerbs(cloud), ipOfMachine(cloud)]).toEqual([[], ipOf(cloud, 'one')]);
+    expect((await cloud.plan('--prune')).stdout).toContain('First end the open edit of address_id');
+    await cloud.confirm('adopt playbook.yaml --target vm');
     expect((await cloud.plan('--prune')).stdout).toContain('Give that machine nat: false');
 
     const { digest } = await planOf(cloud, without(site({ nat: false }), 'one'), '--prune');
