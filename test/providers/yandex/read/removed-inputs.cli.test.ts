@@ -9,6 +9,7 @@ import {
   MACHINE,
   only,
   openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   theOne,
@@ -119,6 +120,15 @@ test('drift says that the plan which undoes a change also has the removal', asyn
   };
   expect(await adviceFor({ throttling_rcu: 0 })).not.toMatch(/edit/);
   expect(await adviceFor({})).toBe(await adviceFor({ throttling_rcu: 5 }));
+});
+
+test.each([
+  ['storage_size_gib', 'if removed, it becomes 50, unless that would lower a limit'],
+  ['throttling_rcu', 'if removed, it goes back to its default'],
+  ['deletion_protection', 'if removed, the edit stays open: that would lower a protection'],
+])('explain says what becomes of %s', async (key, text) => {
+  const { stdout } = await (await openYcWithKnobs()).run(['explain', `yandex.ydb.database.${key}`]);
+  expect(stdout.replace(/\s+/g, ' ')).toContain(text);
 });
 
 test('a removed default is neither sent nor named', async () => {
