@@ -315,8 +315,8 @@ function revertedCommits(dice: Dice): Planned[] {
   return names.map((name) => [name, BASE]);
 }
 
-/** These come last, so the team still has the open edit when it follows the hints. */
-const OPEN_EDIT: readonly EventName[] = ['add serial port', 'apply', 'drop serial port', 'apply'];
+/** A machine's new SSH key is an open edit. These come last, so the team still has it when it follows the hints. */
+const OPEN_EDIT: readonly EventName[] = ['add serial port', 'apply', 'edit machine', 'apply'];
 
 /** Each run leaves out some sorts of event. */
 function middleOf(dice: Dice, features: Features, length: number): Planned[] {

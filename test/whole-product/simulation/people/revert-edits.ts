@@ -96,7 +96,9 @@ export const REVERT_EDITS = {
   'add with zeros': adding(WITH_ZEROS),
   'add with unreturned': adding(WITH_UNRETURNED),
   'add serial port': adding([SERIAL], { 'input.serial_port': true }, 2 * MOST_STEPS),
-  'drop serial port': setting(({ edits }) => (edits['input.serial_port'] ? [['input.serial_port', undefined]] : [])),
+  'edit machine': setting(({ kind, edits }) =>
+    edits['input.serial_port'] && kind.unseen ? [['input.serial_port', undefined], kind.unseen, kind.unseen] : [],
+  ),
   'set zero': setZero,
   'edit unreturned': (editing) => editUnreturned(editing) ?? editEveryStep(editing),
   'remove line': (editing) => removingLine(isZero)(editing) ?? removingLine(() => true)(editing),
