@@ -103,7 +103,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
   });
 }
 
-/** A step names a resource in another project or Yandex folder. */
+/** A step names a resource in another project, or whatever its cloud has in place of one. */
 function movedSteps({ context, lost, successorsOf }: Holdings): readonly Sign[] {
   const homeOf = (resource: Placed) => context.ownership.catalogues.get(resource.provider)?.deletion.homeOf(resource);
   const homesOf = onceWeakly((successors: readonly Declared[]) => [...new Set(successors.map(homeOf))]);

@@ -169,7 +169,9 @@ describe('beside another playbook of the stack', () => {
     const cloud = await withSibling();
     expect(await apply(cloud)).toEqual(OTHERS_GO_ON);
     expect((await cloud.drift()).stdout).toContain('--prune');
-    const [detail, hint] = ['the playbook jobs may declare it', 'infra.yaml'].map(expect.stringContaining);
+    const [detail, hint] = ['the playbook jobs may declare it', 'infra.yaml'].map((text) =>
+      expect.stringContaining(text),
+    );
     expect(await heldIn(cloud)).toMatchObject([{ detail, hint }]);
     cloud.writeText('infra.yaml', LISTING);
     expect(await apply(cloud)).toEqual(DELETED);

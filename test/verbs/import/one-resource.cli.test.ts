@@ -59,7 +59,7 @@ test("import takes one of Yandex's resources, with the steps that it needs", asy
 });
 
 test('the apply of one import prunes nothing of another', async () => {
-  const projects = [{ projectId: 'acme-shop', parent: ORG, services: ['pubsub.googleapis.com'] }];
+  const projects = [{ projectId: 'acme-shop', parent: ORG, defaultApis: true, services: ['pubsub.googleapis.com'] }];
   const { cloud, run } = await signIn({ seed: { ...SEED, projects }, quotaProject: 'acme-shop' });
   const changesOf = async (line: string) => {
     const { digest, steps } = JSON.parse((await run(`${line} --format json`)).stdout);

@@ -30,7 +30,7 @@ describe.each(Object.entries(FIXTURES))('%s', (fixture, parts) => {
   test('no plan or apply sends a write, and drift finds nothing new', async () => {
     const { run, confirm } = await openLeft(fixture);
     const expectAsLeft = async (selection: string, isFirst: boolean) => {
-      const [unrecorded, opened] = isFirst ? [inClear, []] : [[], keeping];
+      const [unrecorded, opened] = [isFirst ? inClear : [], isFirst ? [] : keeping];
       const drift = await run(`drift ${selection.replace(' --prune', '')}`);
       expect
         .soft([drift.code, drift.writes], `drift ${selection}`)
