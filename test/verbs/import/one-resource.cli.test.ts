@@ -63,7 +63,7 @@ test('the apply of one import prunes nothing of another', async () => {
   const { cloud, run } = await signIn({ seed: { ...SEED, projects }, quotaProject: 'acme-shop' });
   const changesOf = async (line: string) => {
     const { digest, steps } = JSON.parse((await run(`${line} --format json`)).stdout);
-    expectExit(await run(`${line.replace('plan', 'apply')} --confirm ${digest}`), 0);
+    expect((await run(`${line.replace('plan', 'apply')} --confirm ${digest}`)).code).toBe(0);
     return steps.map(({ change }: { change: string }) => change);
   };
   for (const name of [TOPIC, `${SHOP}/topics/mails`]) {
