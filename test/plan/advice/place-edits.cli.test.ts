@@ -321,9 +321,9 @@ test('a mistaken variable that both stacks read is undone where it was edited', 
 });
 
 test('dev keeps a value that it has applied, and that prod undoes', async () => {
-  const steps = [disk({})];
+  const steps = [disk({ protect: false })];
   const { cloud, printed, changes, paste } = await openRepository(steps);
-  steps[0] = disk({}, { size_gib: 10 });
+  steps[0] = disk({ protect: false }, { size_gib: 10 });
   await printed('plan');
   await cloud.applied('--stack', 'dev', '--replace', 'store');
   paste(await printed('plan'));

@@ -169,7 +169,7 @@ describe('a bucket', () => {
       [owner, 'projectOwner:their-project'],
       [reader, `projectViewer:${theirs}`],
     ]);
-    cloud.declare(steps);
+    cloud.declare(steps, { prune: false });
     expect(removals(await cloud.plan())).toEqual([
       `${owner} projectOwner:their-project`,
       `${owner} projectViewer:acme-logs`,

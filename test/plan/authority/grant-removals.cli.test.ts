@@ -100,11 +100,13 @@ describe('an authoritative step', () => {
     expect(JSON.stringify((await owned(cloud)).document.owned)).not.toContain(BO);
   });
 
-  test('still offers --prune for the grants of a role that it no longer names', async () => {
+  test('leaves the grants of a role that it no longer names to a prune', async () => {
     const cloud = await emptyProject();
     cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [BO] })]);
     await cloud.converge();
     cloud.declare([access({ [BROWSER]: [] })]);
+    expect(removals(await cloud.plan())).toEqual([`${BROWSER} ${ANN}`, `${EDITOR} ${BO}`]);
+    cloud.declare([access({ [BROWSER]: [] })], { prune: false });
     expect(removals(await cloud.plan())).toEqual([`${BROWSER} ${ANN}`]);
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('Plan with --prune');
   });

@@ -30,8 +30,8 @@ describe('a replacement is blocked', () => {
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'subscriptions/all');
 
     const main = google('it', 'sqladmin.instances.ensure', { name: SQL, settings: { tier: 'db-f1-micro' } }, FREE);
-    await applySteps(cloud, [main]);
-    cloud.declare([main, user()]);
+    await applySteps(cloud, [main], { prune: false });
+    cloud.declare([main, user()], { prune: false });
     expect((await cloud.plan(...REPLACE)).plan.summary).toMatchObject({ replace: 1, create: 1 });
     await cloud.outOfBand('POST', `/v1/${SQL}/users`, { name: 'app' }, 'sqladmin');
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'users/app');

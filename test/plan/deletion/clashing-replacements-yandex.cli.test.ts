@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectExit, stepAt } from '../../support/cloud/google.ts';
+import { stepAt } from '../../support/cloud/google.ts';
 import type { YcCloud } from '../../support/cloud/yandex.ts';
 import { declareServices, openServices, type Steps, SUBNET } from '../../support/yandex-services/steps.ts';
 
@@ -24,11 +24,10 @@ const OVERLAP = {
   diagnostics: [{ code: 'CONFLICT', severity: 'error', detail: expect.stringContaining("can't overlap") }],
 };
 
-test('a replacement gets the range of an undeclared subnet only under --prune', async () => {
+test('a replacement gets the range of an undeclared subnet only if that is pruned', async () => {
   const cloud = await editedTo({ app: SECOND });
-  expect(stepAt((await cloud.plan()).plan, 'app')).toMatchObject(OVERLAP);
-  const { plan } = await cloud.plan('--prune');
-  expectExit(await cloud.apply(plan.digest, '--prune'), 0);
+  expect(stepAt((await cloud.plan('--no-prune')).plan, 'app')).toMatchObject(OVERLAP);
+  await cloud.applied();
 });
 
 test("two replacements can't swap their ranges", async () => {

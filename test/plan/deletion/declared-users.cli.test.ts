@@ -106,7 +106,7 @@ it.each(['CONDITION_FAILED', 'CONDITION_RECONCILING'])(
     const cloud = await running();
     // As an earlier release left it: the fact and the live service both name the new secret.
     declareAfresh(cloud, ...STAYING, service('new'));
-    await cloud.converge();
+    await cloud.converge('--no-prune');
     const [, live] = Object.entries(cloud.state.resources).find(([name]) => name.endsWith(SERVICE)) ?? [];
     const body = { ...live, terminalCondition: { type: 'Ready', state } };
     cloud.emulator.addFault({ method: 'GET', path: '/services/app$', action: { kind: 'respond', status: 200, body } });
@@ -125,7 +125,7 @@ async function pinnedToOld(tool = {}): Promise<Cloud> {
     service('old'),
   ]);
   declareAfresh(cloud, ...STAYING, service('new', tool, {}, PINS_OLD));
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   return cloud;
 }
 
@@ -149,7 +149,7 @@ it('keeps the grants of a pruned service that could not be deleted, or that is p
   expectExit(await cloud.converge('--prune'), 6);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toHaveLength(1);
 
-  await applySteps(cloud, [...STAYING, service('new', { protect: true })]);
+  await applySteps(cloud, [...STAYING, service('new', { protect: true })], { prune: false });
   declareAfresh(cloud, ...STAYING);
   expectExit(await cloud.converge('--prune'), 2);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toHaveLength(1);
@@ -190,7 +190,7 @@ it('keeps a resource that a dropped field still names', async () => {
     subscription({ deadLetterPolicy: { deadLetterTopic: `${PROJECT}/topics/dead` } }),
   ]);
   declareAfresh(cloud, topic, subscription());
-  await cloud.converge();
+  await cloud.converge('--no-prune');
   refuseOnce(cloud, 'PATCH', '/subscriptions/sub');
   expect((await cloud.converge('--prune')).code).toBe(6);
   expect(liveNames(cloud)).toContain('topics/dead');

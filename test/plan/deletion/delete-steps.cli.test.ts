@@ -14,8 +14,8 @@ const service = (serviceAccount?: string, tool = {}) => {
   return google('web', 'run.services.ensure', { name: `${PROJECT}/locations/us-west2/services/web`, template }, tool);
 };
 
-async function planOf(cloud: Cloud, steps: readonly Step[], stack = 'prod') {
-  cloud.write({ steps, defaults: { stack } });
+async function planOf(cloud: Cloud, steps: readonly Step[], defaults = {}) {
+  cloud.write({ steps, defaults: { stack: 'prod', ...defaults } });
   return (await cloud.plan()).plan;
 }
 
@@ -23,7 +23,7 @@ it("is held while another stack's protected service lies in its project", async 
   const cloud = await openProject();
   await applySteps(cloud, [service(undefined, { protect: true })]);
   const removal = google('old', 'cloudresourcemanager.projects.delete', { project_id: 'acme-logs' });
-  const plan = await planOf(cloud, [removal], 'platform');
+  const plan = await planOf(cloud, [removal], { stack: 'platform' });
   expect(stepAt(plan, 'old')).toMatchObject({
     held: 'protected',
     diagnostics: expect.arrayContaining([expect.objectContaining({ detail: expect.stringContaining('services/web') })]),
@@ -34,16 +34,16 @@ it("is held while another stack's protected service lies in its project", async 
 });
 
 describe('the users of its resource', () => {
-  async function warningsOf(...steps: readonly Step[]) {
+  async function warningsOf(steps: readonly Step[], defaults = {}) {
     const cloud = await openProject();
     await applySteps(cloud, [account('ensure'), service(EMAIL)]);
-    const plan = await planOf(cloud, [account('delete'), ...steps]);
+    const plan = await planOf(cloud, [account('delete'), ...steps], defaults);
     expectExit(await cloud.apply(plan.digest), 0);
     return stepAt(plan, 'runner').diagnostics.filter(({ code }) => code === 'IN_USE');
   }
 
   it('are named by their steps', async () => {
-    expect(await warningsOf(service(EMAIL))).toMatchObject([
+    expect(await warningsOf([service(EMAIL)])).toMatchObject([
       {
         severity: 'warning',
         detail: expect.stringMatching(/^These resources still use it: web \(\S+services\/web\)\.$/),
@@ -52,11 +52,17 @@ describe('the users of its resource', () => {
   });
 
   it('are named by their URNs if they have no step', async () => {
-    expect(await warningsOf()).toMatchObject([{ detail: expect.stringMatching(/services\/web \(stack prod\)/) }]);
+    expect(await warningsOf([], { prune: false })).toMatchObject([
+      { detail: expect.stringMatching(/services\/web \(stack prod\)/) },
+    ]);
+  });
+
+  it('are not named if the plan prunes them', async () => {
+    expect(await warningsOf([])).toEqual([]);
   });
 
   it('are not named if the plan points them elsewhere', async () => {
-    expect(await warningsOf(service('other@acme-logs.iam.gserviceaccount.com'))).toEqual([]);
+    expect(await warningsOf([service('other@acme-logs.iam.gserviceaccount.com')])).toEqual([]);
   });
 });
 
@@ -64,11 +70,11 @@ describe('on Yandex', () => {
   const secret = ['lockbox.secret', { name: 'app' }] as const;
   const entry = { lockbox_dependency: 'secret', key: 'password', generate: {} };
 
-  async function plannedDelete(steps: yandex.Steps, name: string): Promise<string> {
+  async function plannedDelete(steps: yandex.Steps, name: string, ...flags: string[]): Promise<string> {
     const cloud = await yandex.openServices(steps);
     const [kind = ''] = steps[name] ?? [];
     yandex.declareServices(cloud, { [name]: [kind, {}, { action: `yandex.${kind}.delete` }] });
-    return await planned(cloud, name);
+    return await planned(cloud, name, ...flags);
   }
 
   it('is held while an entry of its secret is protected', async () => {
@@ -84,6 +90,8 @@ describe('on Yandex', () => {
 
   it('names the cluster that uses its subnet', async () => {
     const steps = yandex.only(yandex.EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg');
-    expect(await plannedDelete(steps, 'sub')).toMatch(/IN_USE: These resources still use it: \S+pg \(stack shop\)/);
+    expect(await plannedDelete(steps, 'sub', '--no-prune')).toMatch(
+      /IN_USE: These resources still use it: \S+pg \(stack shop\)/,
+    );
   });
 });

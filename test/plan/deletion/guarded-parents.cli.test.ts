@@ -7,6 +7,7 @@ import { database, guard, instance, SQL } from '../../support/scenes/locked-data
 import { confirmRemoval, declareOrNothing } from '../../support/scenes/removing.ts';
 
 const ORDERS = `google:sqladmin:instances.databases:${SQL}/databases/orders`;
+const UNPRUNED = { prune: false };
 const other = (name: string) =>
   google(name, 'sqladmin.instances.databases.ensure', { name: `${SQL}/databases/${name}` });
 const kept = google('main', 'sqladmin.instances.ensure', { name: SQL, ...guard(true) }, { protect: true });
@@ -42,7 +43,7 @@ it.each([
   ['the plan creates another database', [], [instance(), other('ordres')]],
 ])('keeps the database if %s', async (_case, before, after) => {
   const cloud = await applied();
-  if (before.length > 0) await applySteps(cloud, before);
+  if (before.length > 0) await applySteps(cloud, before, UNPRUNED);
   expect(await sentWithEntry(cloud, after)).not.toContain('orders');
 });
 
@@ -54,7 +55,7 @@ it('keeps it if its project has protect: true', async () => {
     { protect: true },
   );
   const cloud = await applied();
-  await applySteps(cloud, [project, instance(), database()]);
+  await applySteps(cloud, [project, instance(), database()], UNPRUNED);
   expect(await sentWithEntry(cloud, [project, instance()])).toEqual([]);
 });
 
@@ -66,7 +67,7 @@ it("keeps it if the instance's step is gone, and --target leaves the instance ou
   const name = `${PROJECT}/instances/{{ steps.names.resource.labels.sql }}`;
   const others = [names, google('second', 'sqladmin.instances.ensure', { name })];
   const cloud = await applied();
-  await applySteps(cloud, others);
+  await applySteps(cloud, others, UNPRUNED);
   expect(await sentWithEntry(cloud, others)).toEqual([]);
 });
 
@@ -85,7 +86,11 @@ it("keeps it if only another stack has applied the instance's step", async () =>
 
 it('frees no user of the instance', async () => {
   const cloud = await applied();
-  await applySteps(cloud, [instance(), google('app', 'sqladmin.instances.users.ensure', { name: `${SQL}/users/app` })]);
+  await applySteps(
+    cloud,
+    [instance(), google('app', 'sqladmin.instances.users.ensure', { name: `${SQL}/users/app` })],
+    UNPRUNED,
+  );
   declareOrNothing(cloud, [instance(), database(), other('reports')]);
   const entry = `google:sqladmin:instances.users:${SQL}/users/app`;
   cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}unprotect: ["${entry}"]\n`);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Cloud } from '../../support/cloud/google.ts';
+import { type Cloud, expectExit } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { applyOnly, remove, WAYS } from '../../support/scenes/removing.ts';
@@ -32,7 +32,7 @@ it('says that a protected grant must be released first', async () => {
   const cloud = await openProjectWith([site, readers({ protect: true })]);
   const [warning] = warningsIn((await remove(cloud, 'prune')).said);
   expect(warning.hint).toContain('first apply protect: false to the grant');
-  await applySteps(cloud, [readers({ protect: false })]);
+  await applySteps(cloud, [readers({ protect: false })], { prune: false });
   await applyOnly(cloud, stepIn(warning));
   expect(await policy(cloud)).not.toContain('allUsers');
 });
@@ -86,6 +86,7 @@ it("the hint's step removes a public Yandex grant", async () => {
   });
   const [warning] = warningsIn((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
   yandex.declareServices(cloud, {}, { workflow: [stepIn(warning)] });
-  await cloud.applied();
+  // The secret is protected, so its prune is held.
+  expectExit(await cloud.converge(), 2);
   expect(yandex.census(cloud)).not.toHaveProperty('grants');
 });

@@ -24,7 +24,7 @@ describe('records that cannot exist together', () => {
 
   it('are swapped by a delete and then a create, which resumes', async () => {
     const cloud = await editedTo(CNAME);
-    expect(stepAt((await cloud.plan()).plan, 'www').diagnostics).toMatchObject([
+    expect(stepAt((await cloud.plan('--no-prune')).plan, 'www').diagnostics).toMatchObject([
       { code: 'CONFLICT' },
       { code: 'OTHER_RESOURCE' },
     ]);

@@ -83,9 +83,9 @@ it('in a retry, an unready service delays only the roles of the account that it 
     runningAs('old'),
   ]);
   declareOrNothing(cloud, [...accounts, runningAs('new', UNREADY)]);
-  await cloud.converge();
+  await cloud.converge('--no-prune');
   declareOrNothing(cloud, [...accounts, service('web', ['v2'], { serviceAccount: emailOf('new') }, UNREADY)]);
-  await cloud.converge();
+  await cloud.converge('--no-prune');
   await cloud.converge('--prune');
   expect(cloud.membersOf(PROJECT, 'roles/editor')).toEqual([]);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([memberOf('old')]);
@@ -138,7 +138,7 @@ it('warns when it prunes the predecessor of an unready resource that only report
   const cloud = await openProjectWith([service('one')]);
   const renamed = (tool: object) => [{ ...service('two', [], {}, tool), step: 'one' }];
   declareOrNothing(cloud, renamed({}));
-  await cloud.converge();
+  await cloud.converge('--no-prune');
   const codes = async (tool: object) => {
     declareOrNothing(cloud, renamed(tool));
     const { plan } = await cloud.plan('--prune');

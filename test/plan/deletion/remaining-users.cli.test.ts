@@ -50,6 +50,6 @@ it('names the bucket whose key is changed and pruned in one plan, or in two', as
   await applySteps(cloud, withKey('old'));
   declareAfresh(cloud, withKey('new'));
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
 });

@@ -29,7 +29,7 @@ describe('a managed certificate', () => {
     async (step) => {
       const cloud = await edited(BEFORE, [certificate('new', step), proxy(step)]);
       expect(await warnings(cloud, '--prune')).toMatchObject([{ address: OLD, hint }]);
-      expect(await warnings(cloud)).toMatchObject([{ address: 'proxy', hint }]);
+      expect(await warnings(cloud, '--no-prune')).toMatchObject([{ address: 'proxy', hint }]);
     },
   );
 

@@ -13,7 +13,7 @@ test('of the undeclared resources a plan reads only those that are destroyed lat
     google('key', 'cloudkms.keyRings.cryptoKeys.ensure', { name: KEY, purpose: 'ENCRYPT_DECRYPT' }),
     google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/old` }),
   ]);
-  cloud.declare([ring]);
+  cloud.declare([ring], { prune: false });
   cloud.resetRequests();
   expect((await cloud.plan()).plan.diagnostics).toEqual([]);
   expect(cloud.requests).toContain(`GET /v1/${KEY}`);
