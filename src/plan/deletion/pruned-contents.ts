@@ -63,9 +63,9 @@ function blockingContents({ assessment: { occupants = [] } }: StepRun): readonly
 }
 
 const PRUNE_THEM =
-  "Add prune: true to the playbook's defaults, or plan with --prune. This stack no longer declares these contents, and a prune deletes them first.";
+  "Set prune: true in the playbook's defaults, or plan with --prune. This stack no longer declares these contents, and a prune deletes them first.";
 
-/** Advises a prune if it would delete all the contents that block the step. `unpruned` are undeclared, with pruning off. */
+/** Advises a prune if it would delete all the contents that block the step. `unpruned` stay unless it is asked for. */
 export function advisePrune(run: StepRun, unpruned: readonly Owned[]): void {
   const { ownership } = run;
   const keys = new Set(unpruned.filter((one) => !ownership.holdsData(one)).map(({ urn }) => ownership.keyOf(urn)));

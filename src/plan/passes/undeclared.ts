@@ -4,6 +4,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { referencesIn } from '../../core/values/value.ts';
 import { revise } from '../decide/set-decision.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
+import { heldByDefault } from '../declared/leftovers.ts';
 import { movedWithPlaybook } from '../declared/moved-between-stacks.ts';
 import { leaveTogether, releasingAll, undeclaredShares } from '../declared/shared-between-stacks.ts';
 import { defaultFor, findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
@@ -78,7 +79,8 @@ export async function planPrunes(draft: PlanDraft): Promise<void> {
   const { context, undeclared } = draft;
   if (undeclared === null) return;
   const { playbook, options, target, declared } = context.prepared;
-  const unpruned = undeclared.selected.filter((owned) => !isPruning(context.prepared, owned));
+  const held = heldByDefault(context, undeclared);
+  const unpruned = undeclared.selected.filter((owned) => !isPruning(context.prepared, owned) || held.has(owned.urn));
   if (unpruned.length === 0) return;
   const run = { ...context, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
   draft.undeclared = await withNewStacks(run, undeclared, unpruned);
@@ -108,7 +110,8 @@ export async function planEmptiedContainers(draft: PlanDraft): Promise<void> {
   const { context, undeclared, own, graph } = draft;
   const blocked = own.filter(isBlockedByContents);
   if (undeclared === null || blocked.length === 0) return;
-  const unpruned = undeclared.selected.filter((owned) => !isPruning(context.prepared, owned));
+  const held = heldByDefault(context, undeclared);
+  const unpruned = undeclared.selected.filter((owned) => !isPruning(context.prepared, owned) || held.has(owned.urn));
   for (const run of blocked) advisePrune(run, unpruned);
   const freed = stepsFreedByPrunes(graph);
   if (freed.length === 0) return;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google, grant } from '../../support/cloud/playbooks.ts';
-import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 
 const NAME = 'acme-files';
 const bucket = (input = {}, tool = {}) =>
@@ -17,15 +17,31 @@ const deleted = ({ writes }: Cloud) =>
 const deleteStep = async (cloud: Cloud, ...flags: string[]) =>
   stepAt((await cloud.plan('--prune', ...flags)).plan, 'old');
 
-it("advises a prune, which deletes a bucket's objects and then the bucket in one apply", async () => {
-  const cloud = await openProjectWith(FILLED);
-  cloud.declare([DELETE]);
-  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
-  const [, key = ''] = /hint: Add (\w+): true to the playbook's defaults/.exec(stdout) ?? [];
-  expect(stdout).not.toContain('gcloud');
-  cloud.declare([DELETE], { [key]: true });
+// With these steps, the loss of the objects' steps is no mix-up.
+const STAYING = ['one', 'two'].map((id) => google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` }));
+const IN_ORDER = [expect.stringContaining('.txt'), expect.stringContaining('.txt'), NAME];
+
+it("deletes a bucket's objects and then the bucket in one apply", async () => {
+  const cloud = await openProjectWith([...STAYING, ...FILLED]);
+  cloud.declare([...STAYING, DELETE]);
   await cloud.applied();
-  expect(deleted(cloud)).toEqual([expect.stringContaining('.txt'), expect.stringContaining('.txt'), NAME]);
+  expect(deleted(cloud)).toEqual(IN_ORDER);
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+});
+
+it.each([
+  ['pruning is off', { prune: false }],
+  ['the objects are leftovers', {}],
+])('advises a prune if %s', async (_, defaults) => {
+  const cloud = await openProjectWith([...STAYING, ...FILLED]);
+  await applySteps(cloud, [...STAYING, bucket()], { prune: false });
+  cloud.declare([...STAYING, DELETE], defaults);
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stdout).toContain("hint: Set prune: true in the playbook's defaults");
+  expect(stdout).not.toContain('gcloud');
+  cloud.declare([...STAYING, DELETE], { prune: true });
+  await cloud.applied();
+  expect(deleted(cloud)).toEqual(IN_ORDER);
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });
 
@@ -53,7 +69,7 @@ it('is blocked by an object that the plan does not delete, and names only that o
   expect(await deleteStep(cloud, '--exclude', urn)).toMatchObject(blocked);
   await cloud.confirm(`forget ${urn}`);
   expect(await deleteStep(cloud)).toMatchObject(blocked);
-  expect((await cloud.plan()).stdout).not.toContain('Add prune: true');
+  expect((await cloud.plan('--no-prune')).stdout).not.toContain('Set prune: true in');
 });
 
 it('does not advise to empty a protected bucket', async () => {
