@@ -122,7 +122,7 @@ function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Handov
     return [LOSES_DATA, advice`${save} the data, and delete it first: ${pruneAlone([owned.urn], prepared.options)}`];
   }
   if (isPruning(prepared, owned)) return null;
-  const plan = prepared.playbook.prune ? 'plan the whole stack' : 'plan with --prune';
+  const plan = (prepared.options.prune ?? prepared.playbook.prune) ? 'plan the whole stack' : 'plan with --prune';
   return [noStep, `If no playbook declares it any more, ${plan}, which deletes it first.`];
 }
 
