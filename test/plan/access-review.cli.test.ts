@@ -18,8 +18,8 @@ describe('the last administrator', () => {
     const cloud = await emptyProject();
     await byHand(cloud, [[OWNER, BO]]);
     await applyAccess(cloud, [one('ann', OWNER, ANN)]);
-    expect(await blocksOf(cloud, [removal(OWNER, BO)], '--prune')).toEqual(['SELF_LOCKOUT', 'SELF_LOCKOUT']);
-    expect(await blocksOf(cloud, [removal(OWNER, BO)])).toEqual([]);
+    expect(await blocksOf(cloud, [removal(OWNER, BO)])).toEqual(['SELF_LOCKOUT', 'SELF_LOCKOUT']);
+    expect(await blocksOf(cloud, [removal(OWNER, BO)], '--no-prune')).toEqual([]);
   });
 
   test('goes by a delete step after the same plan has added another, and stays if that fails', async () => {

@@ -91,7 +91,7 @@ const NO_NUMBER = policy(
 );
 
 it.each([
-  ['create', null, []],
+  ['create', null, ['--no-prune']],
   ['update', {}, []],
   ['replacement', { location: 'EU' }, ['--replace', 'logs']],
 ])('checks a late value just before the %s', async (_, before, flags) => {

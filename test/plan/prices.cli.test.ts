@@ -155,7 +155,8 @@ test('a pool counts once, although its live cluster lists it', async () => {
   cloud.declare(steps(2));
   expect(await figuresOf(cloud)).toEqual({ pool: [34.46, 68.92] });
   cloud.declare([google('gone', 'container.clusters.delete', { name }, { protect: false })]);
-  expect(await figuresOf(cloud)).toEqual({ gone: [107.46, 0] });
+  expect(await figuresOf(cloud, 'plan playbook.yaml --no-prune')).toEqual({ gone: [107.46, 0] });
+  expect((await cloud.json('plan playbook.yaml')).prices).toMatchObject([{ monthly_before: 107.46 }]);
 });
 
 test("a pool's larger boot disk has its price, and a cluster's further zone is not passed over", async () => {
@@ -283,7 +284,9 @@ test("the README's service costs the same in its create, in its destroy and as o
   const [, text = ''] = /```yaml\n(apiVersion.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8')) ?? [];
   const folder = emulatedFolder();
   folder.write(
-    text.replace('prune: true', 'protect: false').replace('infra/postgres', '$&, with: { deletion_protection: false }'),
+    text
+      .replace('reconcile: enforce', '$&, protect: false')
+      .replace('infra/postgres', '$&, with: { deletion_protection: false }'),
   );
   const created = await folder.apply();
   expect(created).toMatchObject({ prices: [{ priced: 1 }] });

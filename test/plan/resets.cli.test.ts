@@ -65,7 +65,7 @@ describe('a replacement on Google', () => {
 
   it('shows a field that has left the playbook, and blames nobody', async () => {
     const { cloud } = await opened(service({ description: 'Shop' }));
-    cloud.declare([service({ labels: { a: 'b' } })]);
+    cloud.declare([service({ labels: { a: 'b' } })], { dropped_fields: 'keep' });
     await cloud.applied();
     const { values, dangers } = await replacing(cloud);
     expect({ values, dangers }).toEqual({ values: { description: ['Shop', null] }, dangers: ['replacement'] });

@@ -66,7 +66,7 @@ it.concurrent('the step is blocked while the subject of its read is still to be 
   cloud.write({
     steps: [topic({ ...LABELS, role: 'viewer' }), SEEN, grant('access', { ...READ, member: 'domain:a.example' })],
   });
-  expect(codesOf(stepAt((await cloud.converge()).report, 'access').diagnostics)).toEqual(['STALE']);
+  expect(codesOf(stepAt((await cloud.converge('--no-prune')).report, 'access').diagnostics)).toEqual(['STALE']);
   expect(holders(cloud)).toEqual([MEMBER]);
 });
 

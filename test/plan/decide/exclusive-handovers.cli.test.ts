@@ -90,7 +90,7 @@ describe.each(Object.entries(KINDS))('a %s', (noun, { base, step }) => {
     declareServices(cloud, { ...base, ...holding('one', 'c'), ...holding('two', 'a') });
     await settled(cloud, '--replace', 'two');
     declareServices(cloud, { ...base, ...holding('one', 'a') });
-    expect(await planned(cloud, 'one')).toMatch(blocked('--prune'));
+    expect(await planned(cloud, 'one', '--no-prune')).toMatch(blocked('--prune'));
     // A machine counts as data, which no plan deletes early by itself.
     if (noun === 'disk')
       await cloud.applied(
@@ -142,7 +142,7 @@ describe.each(Object.entries(KINDS))('a %s', (noun, { base, step }) => {
   test('gives a held taker a warning', async () => {
     const cloud = await open();
     declareServices(cloud, { ...base, ...holding('one', 'b', { dry_run: true }) });
-    expect(await planned(cloud, 'one')).toMatch(/^update\n.*CONFLICT: The .* two /s);
+    expect(await planned(cloud, 'one', '--no-prune')).toMatch(/^update\n.*CONFLICT: The .* two /s);
   });
 });
 

@@ -117,9 +117,10 @@ describe("Google's old key", () => {
     const { cloud, old } = await beforeRotation();
     cloud.declare(storedKey(2));
     const { report } = await cloud.converge();
-    expect(stepAt(report, 'key').diagnostics.find(({ code }) => code === 'KEY_STAYS')?.hint).toContain('--prune');
+    const { hint } = stepAt(report, 'key').diagnostics.find(({ code }) => code === 'KEY_STAYS') ?? {};
+    expect(hint).toContain('prune it in its stack: `infra plan playbook.yaml`');
     expect(liveKeys(cloud)).toContain(old);
-    await cloud.applied('--prune');
+    await cloud.applied();
     await cloud.applied();
     await expectSettled(cloud);
   });
@@ -168,8 +169,8 @@ describe("Google's old key", () => {
     const stacks = await beforeRotationInBase();
     stacks.writeWorkflow([google('other', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/other` })]);
     const report = await stacks.confirmFlat('apply --stack base');
-    const [, flags] = /prune it in its stack: `?infra plan (.*?--prune)/.exec(report) ?? [];
-    expect(flags).toBe('--stack app --prune');
+    const [, flags] = /prune it in its stack: `?infra plan (--stack app(?: --prune)?)/.exec(report) ?? [];
+    expect(flags).toBe('--stack app');
     await stacks.confirmFlat(`apply ${flags}`);
     await stacks.confirmFlat('apply --stack base');
     expect(liveKeys(stacks.cloud)).toEqual([keyInSecret(stacks.cloud)]);

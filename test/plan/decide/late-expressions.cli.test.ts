@@ -173,7 +173,7 @@ it.concurrent("the plan of an update knows the results that the update can't cha
   });
   await cloud.applied();
   cloud.write({ steps: [backend('acme/backend:2', { defaultUriDisabled: true }), proxy(GRPC)] });
-  expect(changesOf((await cloud.plan()).plan)).toEqual({ backend: 'update', proxy: 'update' });
+  expect(changesOf((await cloud.plan('--no-prune')).plan)).toEqual({ backend: 'update', proxy: 'update' });
 });
 
 it.concurrent('what a describe step has read is known in the plan: through a filter, in a name and in a short name', async () => {

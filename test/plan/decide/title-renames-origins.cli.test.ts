@@ -62,7 +62,12 @@ const adopt = (cloud: Cloud) => cloud.confirm('adopt playbook.yaml --include-fou
 async function makeEach(cloud: Cloud, titled: (title: string) => Step, ...titles: readonly string[]) {
   for (const title of titles) {
     const step = titled(title);
-    await apply(cloud, { ...step, tool: { ...(step['tool'] as object), replace_on: ['displayName'] } });
+    await apply(
+      cloud,
+      { ...step, tool: { ...(step['tool'] as object), replace_on: ['displayName'] } },
+      'prod',
+      '--no-prune',
+    );
   }
 }
 
@@ -115,7 +120,7 @@ const HISTORIES: readonly (readonly [string, History, string | null])[] = [
     async (cloud, titled) => {
       await makeEach(cloud, titled, 'Old', 'Left');
       await dropFromLog(cloud, TURN);
-      await created(cloud, titled);
+      await apply(cloud, titled('Old'), 'prod', '--no-prune');
     },
     null,
   ],
@@ -140,8 +145,8 @@ describe.each(Object.entries(SHAPES))('in %s', (shape, { address, of }) => {
     await history(cloud, of);
     const { Old: old, ...others } = await live(cloud);
     cloud.declare([of('New')], { stack: 'prod' });
-    const step = stepAt((await cloud.plan()).plan, address);
-    await cloud.applied();
+    const step = stepAt((await cloud.plan('--no-prune')).plan, address);
+    await cloud.applied('--no-prune');
     if (reason === null) {
       expect(warningsOf(step)).toEqual(shape === 'a loop without keys' ? ['LOOP_WITHOUT_KEYS'] : []);
       expect(await live(cloud)).toEqual({ ...others, New: old });
@@ -164,11 +169,11 @@ describe.each(Object.entries(SHAPES))('in %s', (shape, { address, of }) => {
     const cloud = await openProject();
     await makeEach(cloud, of, 'Left', 'Old');
     const { Old: old, Left: left } = await live(cloud);
-    cloud.declare([of('New')], { stack: 'prod' });
+    cloud.declare([of('New')], { stack: 'prod', prune: false });
     await killRename(cloud);
     if (fate === 'late')
       await cloud.outOfBand('PATCH', `/v3/${old}?updateMask=displayName`, { displayName: 'New' }, 'monitoring');
-    cloud.declare([of(title)], { stack: 'prod' });
+    cloud.declare([of(title)], { stack: 'prod', prune: false });
     expect((await cloud.plan()).plan.diagnostics.map(({ code }) => code)).not.toContain('OPEN_INTENT');
     await cloud.applied();
     expect(await live(cloud)).toEqual({ Left: left, [title]: old });
@@ -295,7 +300,7 @@ it('a snooze with a new title is made anew, without a warning', async () => {
     }),
   ];
   await applySteps(cloud, steps('January'));
-  const snooze = stepAt((await applySteps(cloud, steps('February'))).plan, 'snooze');
+  const snooze = stepAt((await applySteps(cloud, steps('February'), { prune: false })).plan, 'snooze');
   expect(snooze.change).toBe('create');
   expect(warningsOf(snooze)).not.toContain('NOT_RENAMED');
 });

@@ -200,7 +200,7 @@ describe('a new title means another resource', () => {
       });
     const cloud = await having(check('Old'), index('Old', 'BATCH_UPDATE'), endpoint('Old', 'main'));
     const edited = [check('New', 'shop.example'), index('New', 'STREAM_UPDATE'), endpoint('New', 'other')];
-    const { steps } = await planSteps(cloud, edited);
+    const { steps } = await planSteps(cloud, edited, '--no-prune');
     expect(steps.map(({ change }) => change)).toEqual(Array(3).fill('create'));
     for (const { diagnostics } of steps) expect(diagnostics.map(({ code }) => code)).toContain('NOT_RENAMED');
   });
@@ -213,7 +213,10 @@ describe('a new title means another resource', () => {
         metadata: { config: { dimensions } },
       });
     const cloud = await having(index('Old', 768));
-    expect((await planSteps(cloud, [index('New', 1536)])).steps).toMatchObject([{ change: 'create' }]);
+    expect((await planSteps(cloud, [index('New', 1536)])).steps).toMatchObject([
+      { change: 'create' },
+      { held: 'protected' },
+    ]);
     expect((await planSteps(cloud, [index('New', 768)])).steps).toMatchObject([{ change: 'update' }]);
   });
 

@@ -101,7 +101,7 @@ describe('the other stack', () => {
       const stacks = await afterMoving();
       stacks.cloud.writeText('broken.yaml', 'workflow: [');
       list(stacks, `new: { ${keys} }`);
-      expect((await stacks.cloud.json('plan --stack old')).diagnostics).toEqual([]);
+      expect((await stacks.cloud.json('plan --stack old --no-prune')).diagnostics).toEqual([]);
       expect(await prune(stacks)).toEqual({ ...PRUNED, warnings: ['OTHER_PLAYBOOK_INVALID'] });
       for (const line of ['destroy --prune', 'orphans --plan-destroy clean.yaml'])
         expect((await stacks.runFlat(`${line} --stack old`)).output).toContain(

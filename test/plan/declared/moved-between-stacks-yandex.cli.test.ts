@@ -152,5 +152,5 @@ test("the hint of a move first removes the old stack's delete step, which its ap
   expectExit(await cloud.run(['plan', '--stack', 'old']), 0);
   expect(await hint()).toMatch(/^First remove the delete step vpc from stack old, or its apply may delete/);
   write('old', [REST, { step: 'other', action: 'yandex.vpc.network.delete' }]);
-  expect(await hint()).toMatch(/^Apply old with --prune/);
+  expect(await hint()).toMatch(/^Apply old, which offers it/);
 });

@@ -72,7 +72,7 @@ describe('a resource whose step has moved to another stack', () => {
     expect(output).toContain('Its ownership moves here from stack "old"');
     const plan = await stacks.cloud.json('plan --all --prune');
     expect(plan).toMatchObject({ undeclared: [], summary: { blocked: 0, delete: 0, create: 0 } });
-    expect(plan.digest).not.toBe((await stacks.cloud.json('plan --all')).digest);
+    expect(plan.digest).not.toBe((await stacks.cloud.json('plan --all --no-prune')).digest);
 
     const before = stacks.cloud.emulator.requests.length;
     await stacks.confirmFlat('apply --all --prune');
@@ -112,7 +112,7 @@ describe('a resource whose step has moved to another stack', () => {
   test('moves between two jobs: the new step is held until the old stack has offered the claim', async () => {
     const stacks = await afterMoving();
     const held = { held: 'stack "old" has not offered it yet', diagnostics: [{ code: 'STEP_MOVED' }] };
-    for (const line of ['plan --stack new --prune', 'plan --all'])
+    for (const line of ['plan --stack new --prune', 'plan --all --no-prune'])
       expect((await stacks.cloud.json(line)).steps).toContainEqual(expect.objectContaining({ held: held.held }));
     expect((await stacks.cloud.json('plan --stack new')).steps).toMatchObject([held]);
     await stacks.confirmFlat('apply --stack new', 2);

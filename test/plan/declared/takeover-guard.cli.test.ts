@@ -165,14 +165,14 @@ describe("two playbooks' steps of one name on Yandex", () => {
     const cloud = await withShopsDisk();
     writePlaybook(cloud, 'shop', ROBOT, access('viewer'));
     writePlaybook(cloud, 'blog', ROBOT, access('storage.viewer'));
-    await cloud.confirm('apply', 'shop.yaml');
+    await cloud.confirm('apply --no-prune', 'shop.yaml');
     expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(REFUSED);
   });
 
   it('make a shared grant again after its account was deleted by hand', async () => {
     const cloud = await withShopsDisk();
     for (const name of ['shop', 'blog']) writePlaybook(cloud, name, ROBOT, access('viewer'));
-    await cloud.confirm('apply', 'shop.yaml');
+    await cloud.confirm('apply --no-prune', 'shop.yaml');
     await cloud.confirm('apply', 'blog.yaml');
     cloud.fake.change(({ services }) => {
       services['iam service-account'] = {};

@@ -23,8 +23,9 @@ async function undeclared(cloud: Cloud, ...flags: readonly string[]) {
   return (await cloud.plan(...flags)).plan.undeclared.map(({ urn }) => urn);
 }
 
-it('plan, apply and drift list undeclared resources, grants first, and keep their exit codes', async () => {
-  const cloud = await editedTo(admins('roles/viewer'));
+it('under prune: false, plan, apply and drift list undeclared resources, grants first, and exit 0', async () => {
+  const cloud = await editedTo();
+  cloud.write({ defaults: { ...defaults, prune: false }, steps: [admins('roles/viewer')] });
   const { report } = await cloud.converge();
   for (const document of [report, (await cloud.plan()).plan, (await driftDocument(cloud, 'playbook.yaml')).document])
     expect(document).toMatchObject({

@@ -72,7 +72,7 @@ const step = z.looseObject({
     'skipped',
   ]),
   present: z.union([z.boolean(), z.literal('unknown')]),
-  record: z.enum(['own', 'protect', 'tombstone', 'rename', 'release']).nullable(),
+  record: z.enum(['own', 'protect', 'tombstone', 'rename', 'release', 'offer']).nullable(),
   depends_on: z.array(z.string()),
   input: anyObject,
   desired: anyObject.nullable(),
