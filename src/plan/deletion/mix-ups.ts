@@ -35,6 +35,7 @@ interface Sign {
 /** The resources that one playbook has in one stack, without APIs and recorded leftovers. */
 interface Holdings {
   readonly context: Planning;
+  readonly stack: string;
   readonly playbook: Playbook;
   /** No step declares them any more, whether the plan deletes or holds them. */
   readonly lost: readonly Owned[];
@@ -80,6 +81,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
     const kept = counted.filter((owned) => !lost.has(owned));
     const holdings: Holdings = {
       context,
+      stack,
       playbook,
       lost: counted.filter((owned) => lost.has(owned)),
       kept,
@@ -116,8 +118,9 @@ function movedSteps({ context, lost, successorsOf }: Holdings): readonly Sign[] 
 }
 
 /** A run that names no stack brings values of its own, and a step names a new resource that nothing has moved to. */
-function renamedSteps({ context: { ports, ownership }, lost, successorsOf, isUsed }: Holdings): readonly Sign[] {
-  if (ports.invocation?.namesStack !== false || ports.invocation.values === null) return [];
+function renamedSteps({ context, stack, lost, successorsOf, isUsed }: Holdings): readonly Sign[] {
+  const { ports, ownership } = context;
+  if (ports.invocation?.values == null || ports.invocation.namesStack(stack)) return [];
   return lost.flatMap((owned) => {
     const successors = successorsOf(owned);
     if (successors.length === 0 || successors.some((one) => differsOnlyInMember(ownership, owned, one))) return [];

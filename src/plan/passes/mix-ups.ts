@@ -24,21 +24,26 @@ const CAUSES: Readonly<Record<MixUp['sign']['kind'], string>> = {
   most_steps: 'The variables may be wrong, or this may be another playbook with the same metadata.name.',
 };
 
-function refusalOf({ ports, ownership }: Planning, { stack, playbook, sign, toList }: MixUp): Diagnostic {
-  const { namesStack = true, values = null, isJob = false } = ports.invocation ?? {};
+function refusalOf({ ports, ownership, prepared }: Planning, { stack, playbook, sign, toList }: MixUp): Diagnostic {
+  const { values = null, isJob = false } = ports.invocation ?? {};
+  const namesStack = ports.invocation?.namesStack(stack) ?? true;
+  const isStated = [...playbook.steps, ...(playbook.defaults ?? [])].some((step) => step.stack === stack);
+  const isOverruled = !namesStack && isStated && ![null, stack].includes(prepared.options.stack);
   const hasOtherStacks = ports.listedStacks !== undefined || stacksOf(ownership.model).length > 1;
-  const mayLackStack = !namesStack && (values !== null || hasOtherStacks);
+  const mayLackStack = !namesStack && (values !== null || (isStated ? isOverruled : hasOtherStacks));
   const owner = stack === UNSCOPED ? 'the resources that have no stack' : `stack ${stack}`;
+  const slip = isOverruled ? `The playbook's own stack overrules ${prepared.options.stack}` : '--stack may be missing';
   const cause = mayLackStack
-    ? `--stack may be missing: this run ${values === null ? 'is for' : `applies ${values} to`} ${owner}.`
+    ? `${slip}: this run ${values === null ? 'is for' : `applies ${values} to`} ${owner}.`
     : CAUSES[sign.kind];
   const urns = toList.map(({ urn }) => urn);
   const ofStack = mayLackStack || stack === UNSCOPED ? '' : ` of ${owner}`;
   const detail = sentence`${cause} In ${playbook.path}, ${sign.words}. The plan would delete ${resourceList(urns)}${ofStack}, so none of it is applied.`;
 
-  const check = mayLackStack
-    ? 'For another copy, add --stack with a name of its own.'
-    : 'Check the stack, the variables and the playbook.';
+  const wayToCopy = isStated
+    ? `For another copy, remove "stack: ${stack}" from the playbook, and name each copy with --stack.`
+    : 'For another copy, add --stack with a name of its own.';
+  const check = mayLackStack ? wayToCopy : 'Check the stack, the variables and the playbook.';
   const hasKey = playbook.unprotect !== undefined;
   const where = `${hasKey ? 'the list unprotect in ' : ''}${playbook.path}`;
   const block = linesToPaste([...(hasKey ? [] : ['unprotect:']), ...urns.map((urn) => `  - ${yamlScalar(urn)}`)]);

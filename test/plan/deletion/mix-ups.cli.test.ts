@@ -280,6 +280,19 @@ describe('a run without a stack brings values, and a step names a new resource',
     expect(await cloud.report(`apply --confirm ${digest}`)).toMatchObject({ code: 0, summary: { deleted: 1 } });
   });
 
+  test("a --stack that the playbook's own stack overrules names none, and the hint says so", async () => {
+    const { cloud, write } = await given([WEB], { defaults: { stack: 'shop' } });
+    cloud.writeText('infra.yaml', '{}\n');
+    const { detail, hint } = await refusal(cloud, `${STAGE} --stack stage`);
+    expect(detail).toMatch(/^The playbook's own stack overrules stage: this run applies .* to stack shop\./);
+    for (const one of [hint, (await refusal(cloud, STAGE)).hint])
+      expect(one).toMatch(/^For another copy, remove "stack: shop" from the playbook, and name each copy with --stack/);
+    expect(await deletes(cloud, `${STAGE} --stack shop`)).toEqual(['web-prod']);
+    write([WEB]);
+    await cloud.applied('--set', 'env=stage', '--stack', 'stage');
+    expect((await cloud.plan('--stack', 'shop')).plan.summary).toMatchObject({ create: 0, delete: 0 });
+  });
+
   test('a loop that gets only new keys counts, and one that keeps an element does not', async () => {
     const { cloud } = await given([LOOP, A, B]);
     await refusal(cloud, 'plan playbook.yaml --set names=["cy"]');
