@@ -24,6 +24,8 @@ export interface GivenPlaybooks extends Linking {
   readonly steps?: ReadonlyMap<string, unknown>;
   /** The resource that each step's read found, by step address. A step that was not read has no entry. */
   readonly resolved?: ReadonlyMap<string, Resolved>;
+  /** The URNs of the entries without a cloud id that the steps' reads have shown to be of their resources. */
+  readonly placed?: ReadonlySet<string>;
 }
 
 /** Some claims, split by whether a playbook of the stack still declares their resources. */
@@ -95,7 +97,7 @@ export class StackDeclarations {
   async partition(claims: readonly Owned[]): Promise<Partition> {
     if (claims.length === 0) return { declared: [], undeclared: [], urns: [], errors: [] };
     const given = this.given();
-    const declared = new Set(claims.filter((claim) => given.has(claim)));
+    const declared = new Set(claims.filter((claim) => given.has(claim) || this.#run.placed?.has(claim.urn)));
     const left = claims.filter((claim) => !declared.has(claim));
     const { declarations, errors = [] } = left.length === 0 ? {} : await this.others();
     return {

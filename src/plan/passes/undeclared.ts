@@ -12,6 +12,7 @@ import { advisePrune, isBlockedByContents, stepsFreedByPrunes } from '../deletio
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenamedSteps, askAboutRenames } from '../deletion/rename-suggestions.ts';
 import { leftoverEntries } from '../deletion/unprotect-entries.ts';
+import { entriesOfStep } from '../facts/log-entries.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
@@ -23,11 +24,9 @@ export async function findUndeclaredResources(draft: PlanDraft): Promise<void> {
   if (!isConverging(prepared)) return;
   const { playbook, declared, steps, excludedDependants } = prepared;
   const options = { ...prepared.options, excludes: [...prepared.options.excludes, ...excludedDependants] };
-  const query = { playbooks: [playbook], declared, steps, resolved: resolvedResources(draft.own), options };
-  const { ownership, leaving } = leaveTogether(
-    draft.context.ownership,
-    undeclaredShares(draft.context, query.resolved),
-  );
+  const [resolved, placed] = [resolvedResources(draft.own), placedEntries(draft.own)];
+  const query = { playbooks: [playbook], declared, steps, resolved, placed, options };
+  const { ownership, leaving } = leaveTogether(draft.context.ownership, undeclaredShares(draft.context, resolved));
   draft.context = { ...draft.context, ownership };
   draft.leavingClaims = leaving;
   draft.undeclared = await findUndeclared(ports, ownership, query);
@@ -50,6 +49,14 @@ function resolvedResources(own: readonly StepRun[]) {
       referencesIn(desired['member'] ?? null).some(({ address }) => updated.has(address)));
   const read = own.filter((run) => run.present !== 'unknown' && !awaitsName(run) && !run.isNamedByLateRead);
   return new Map(read.map(({ address, urn, live }) => [address, { urn, id: live?.id ?? null }]));
+}
+
+/** A step's fact renames such an entry, which only its parent's id and its name tie to the resource. */
+function placedEntries(own: readonly StepRun[]): ReadonlySet<string> {
+  const entriesWithoutId = (run: StepRun) =>
+    entriesOfStep(run).filter(({ resourceId, stack }) => resourceId === null && stack === run.stack);
+  const present = own.filter(({ kind, present }) => kind === 'ensure' && present === true);
+  return new Set(present.flatMap(entriesWithoutId).map(({ urn }) => urn));
 }
 
 export function suggestRenames({ context, own, undeclared }: PlanDraft): void {

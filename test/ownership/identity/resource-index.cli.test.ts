@@ -59,6 +59,7 @@ it.each([
   expect(verdicts(seen)).toEqual({ [`${FOLDER}${ORG}/top`]: 'in_sync', [BY_ID]: 'in_sync' });
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'sub')).toMatchObject({ change: 'none', record: 'rename' });
+  expect(plan.undeclared).toEqual([]);
   expectExit(await cloud.apply(plan.digest), 0);
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([`${FOLDER}${ORG}/top`, BY_PATH]);
 });
