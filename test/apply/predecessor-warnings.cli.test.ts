@@ -94,11 +94,11 @@ it('deletes a subnet first whose secondary range its successor takes', async () 
   expect(cloud.writes.map((write) => write.split(' ')[0])).toEqual(['DELETE', 'POST']);
 });
 
-it('names the undeclared users of the predecessor too, also without --prune', async () => {
+it('names the undeclared users of the predecessor too, also in a run that does not prune', async () => {
   const cloud = await renamed([network('old'), router('old')], [network('new'), router('new')]);
   const body = { error: { code: 400, status: 'FAILED_PRECONDITION', message: 'Refused.' } };
   cloud.emulator.addFault({ method: 'POST', path: '/global/networks', action: { kind: 'respond', status: 400, body } });
-  const { report } = await cloud.converge();
+  const { report } = await cloud.converge('--no-prune');
   await follow(cloud, report.diagnostics[0]?.hint);
   expect(Object.keys(cloud.state.resources)).toEqual([]);
 });

@@ -90,6 +90,6 @@ test('a checkpoint keeps the published values', async () => {
   const options = { path: join(cloud.folder, LOG), infraFolder: null, actor: { user: 'u', host: 'h' }, cache };
   const read = async () => (await openJsonlLog(options).read(cloud.emulator.url)).stackRows;
   const folded = await read();
-  expect([folded.length, readdirSync(cache.folder).length]).toEqual([2, 1]);
+  expect([folded.length, readdirSync(cache.folder).length]).toEqual([4, 1]);
   expect(await read()).toEqual(folded);
 });

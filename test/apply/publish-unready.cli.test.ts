@@ -36,7 +36,8 @@ test.each(['--stack base', '--all'])('a false until holds an output back in each
   expect(stacks.cloud.writes).toEqual(['PUT /v1/projects/acme-dev/topics/news']);
 
   writeBase(stacks, OUTPUTS, [topicNamed('events', 'news')]);
-  await stacks.confirmFlat(`apply ${selection}`);
+  // The old topic is held until the other stack has followed.
+  await stacks.confirmFlat(`apply ${selection}`, selection === '--all' ? 0 : 2);
   expect(published(stacks)).toMatchObject({ topic: 'projects/acme-dev/topics/news' });
 });
 

@@ -213,7 +213,7 @@ describe.each([
     const { cloud, parent, changeParentByHand } = await allFound();
     await changeParentByHand();
     expect(await text(cloud, 'plan playbook.yaml')).not.toContain('record as found');
-    expect((await text(cloud, 'adopt playbook.yaml --write')).match(/--prune may then delete it/g)).toHaveLength(1);
+    expect((await text(cloud, 'adopt playbook.yaml --write')).match(/prunes may then delete it/g)).toHaveLength(1);
     const { steps } = await cloud.confirm('adopt playbook.yaml --write');
     expect(steps.filter((step: object) => JSON.stringify(step).includes('FOUND_ADOPTED'))).toMatchObject([
       { address: parent },

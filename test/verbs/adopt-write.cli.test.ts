@@ -113,8 +113,8 @@ it('edits no playbook if the log does not take the adoption', async () => {
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   const { digest, write } = await run('adopt', '--write');
   expect(write.files).toEqual(['playbook.yaml']);
-  // The first append takes the lease.
-  store.addFault({ method: 'POST', path: 'jsonl', nth: 2, action: { kind: 'respond', status: 403 } });
+  // The first append takes the lease, and the second records the leftovers.
+  store.addFault({ method: 'POST', path: 'jsonl', nth: 3, action: { kind: 'respond', status: 403 } });
   const report = await run('adopt', '--write', '--confirm', digest);
   expect(report.steps.at(-1)).toMatchObject({ change: 'adopt', outcome: 'failed' });
   expect([report.write.files, cloud.readText('playbook.yaml')]).toEqual([[], text]);

@@ -16,8 +16,8 @@ it('verify confirms the chain and the head that apply printed', async () => {
   const { report } = await cloud.converge();
   const sound = await verify(cloud, '--head', report.head ?? '');
   expectExit(sound, 0);
-  expect(sound.document).toMatchObject({ ok: true, rows: 3, first_bad: null, head: report.head });
-  const other = await verify(cloud, '--head', `3:${'0'.repeat(64)}`);
+  expect(sound.document).toMatchObject({ ok: true, rows: 4, first_bad: null, head: report.head });
+  const other = await verify(cloud, '--head', `4:${'0'.repeat(64)}`);
   expectExit(other, 5);
   expect(other.document).toMatchObject({ ok: false, first_bad: null });
   expectExit(await cloud.fail(['log', 'verify', '--head', 'nonsense']), 3);

@@ -52,7 +52,7 @@ it.concurrent('--eventlog and INFRA_EVENTLOG choose the log; --actor sets the ac
   const { plan } = await cloud.plan('--eventlog', 'logs/a.jsonl');
   expectExit(await cloud.apply(plan.digest, '--eventlog', 'logs/a.jsonl', '--actor', 'robot'), 0);
   const rows = linesOf(cloud.readText('logs/a.jsonl')).map((line) => JSON.parse(line));
-  expect(rows.map((row) => row.actor.user)).toEqual(['robot', 'robot', 'robot']);
+  expect(rows.map((row) => row.actor.user)).toEqual(['robot', 'robot', 'robot', 'robot']);
   expect(existsSync(cloud.logFile)).toBe(false);
   const seen = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], { INFRA_EVENTLOG: 'logs/a.jsonl' });
   expect(JSON.parse(seen.stdout).steps[0]).toMatchObject({ change: 'none', record: null });

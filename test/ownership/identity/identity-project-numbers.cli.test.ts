@@ -88,8 +88,8 @@ it('destroy deletes a resource owned under the number, and releases both URNs', 
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
   expectExit(done, 2);
-  expect(done.document.summary).toMatchObject({ deleted: 3, held: 0 });
-  expect(cloud.enabledServices('acme-web')).toEqual([]);
+  expect(done.document.summary).toMatchObject({ deleted: 2, held: 0 });
+  expect(cloud.enabledServices('acme-web')).toEqual(['dns.googleapis.com']);
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([PROJECT]);
 });
 
@@ -134,7 +134,8 @@ it("respects another stack's ownership under the number", async () => {
     { code: 'NOT_OURS', detail: expect.stringContaining('"net"') },
   ]);
   const going = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--target', 'dns');
-  expect(codesOf(stepAt(going.document, 'dns').diagnostics)).toEqual(['NOT_OURS']);
+  expect(codesOf(stepAt(going.document, 'team').diagnostics)).toEqual(['NOT_OURS']);
+  expect(codesOf(stepAt(going.document, 'dns').diagnostics)).toEqual(['BLOCKED', 'API_NOT_DISABLED']);
   const { done } = await confirmed(cloud, 'adopt', 'playbook.yaml', '--take-over', 'net');
   expectExit(done, 0);
   expect((await owned(cloud)).document.owned.map(({ urn, stack }) => [urn, stack])).toEqual(

@@ -20,7 +20,7 @@ describe("Google's deletion protection", () => {
     const cloud = await openProjectWith([instance(), database()], FREE);
     const held = await remove(cloud, 'prune', [instance()]);
     expect(held).toEqual({ sent: [], said: expect.stringContaining('under unprotect') });
-    await applySteps(cloud, [instance(false)]);
+    await applySteps(cloud, [instance(false)], { prune: false });
     expect((await remove(cloud, 'prune', [instance(false)])).sent).toEqual(['orders']);
   });
 
@@ -76,6 +76,7 @@ describe("a KMS key's protection", () => {
   const RING = `${PROJECT}/locations/europe/keyRings/main`;
   const KEY = `${RING}/cryptoKeys/data`;
   const KEYS = 'cloudkms.keyRings.cryptoKeys';
+  const UNPRUNED = { prune: false };
   const ring = google('ring', 'cloudkms.keyRings.ensure', { name: RING });
   const key = (tool = {}) => google('key', `${KEYS}.ensure`, { name: KEY, purpose: 'ENCRYPT_DECRYPT' }, tool);
   const version = (tool = {}) =>
@@ -97,14 +98,14 @@ describe("a KMS key's protection", () => {
           { purpose: 'ENCRYPT_DECRYPT' },
           'cloudkms',
         );
-      const held = await applyOnly(cloud, removal(), FREE);
+      const held = await applyOnly(cloud, removal(), { ...FREE, ...UNPRUNED });
       expect(held).toEqual({ sent: [], said: expect.stringContaining('write protect: false') });
-      expect((await applyOnly(cloud, removal(FREE))).sent).toContain('1:destroy');
+      expect((await applyOnly(cloud, removal(FREE), UNPRUNED)).sent).toContain('1:destroy');
     });
 
     it('needs nothing once the key is released', async () => {
       const cloud = await openProjectWith([ring, key(FREE), version()]);
-      expect((await applyOnly(cloud, removal())).sent).toContain('1:destroy');
+      expect((await applyOnly(cloud, removal(), UNPRUNED)).sent).toContain('1:destroy');
     });
   });
 
@@ -127,7 +128,7 @@ describe("a KMS key's protection", () => {
     const cloud = await openProjectWith([ring, key()]);
     const held = async () => {
       declareOrNothing(cloud, [google('all', 'cloudresourcemanager.projects.delete', { project_id: 'acme-logs' })]);
-      return stepAt((await cloud.plan()).plan, 'all').held;
+      return stepAt((await cloud.plan('--no-prune')).plan, 'all').held;
     };
     expect(await held()).toBe('protected');
     await applySteps(cloud, [ring, key(FREE)]);

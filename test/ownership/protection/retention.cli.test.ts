@@ -180,7 +180,7 @@ it('a destroy keeps the tag value of a binding that has left the playbook', asyn
     ...tags,
     ensure('binding', 'tagBindings', { parent, tagValue: '{{ steps.value.resource.name }}' }),
   ]);
-  await applySteps(cloud, tags);
+  await applySteps(cloud, tags, { prune: false });
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(stepAt(done.document, 'value').held).toMatch(/needed by .*tagBindings.*, which stays/);
   expectExit(done, 2);

@@ -29,7 +29,7 @@ it('builds the graph only for a plan that removes something, and then once', asy
   declareAfresh(cloud, [topic('old'), topic('stays'), topic('new')]);
   await cloud.applied('--prune');
   declareAfresh(cloud, [topic('stays')]);
-  await cloud.plan();
+  await cloud.plan('--no-prune');
   expect([indexed.mock.calls, named.mock.calls]).toEqual([[], []]);
   await cloud.plan('--prune');
   expect(indexed).toHaveBeenCalledTimes(1);

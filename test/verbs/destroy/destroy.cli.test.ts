@@ -130,7 +130,7 @@ it('a folder owned by number, as NoETL records it, is found and released under b
     defaults: { stack: 'prod' },
     steps: [folder('inner', { parent: outer, display_name: 'inner' }, { protect: false })],
   });
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   cloud.write({ defaults: { stack: 'prod' }, steps: playbook });
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);

@@ -127,6 +127,7 @@ describe('drift', () => {
     const { stacks, relabel } = await open();
     const read = { step: 'found', action: 'google.pubsub.topics.describe', input: { name: SOURCE } };
     stacks.writeWorkflow([read, user('fixed')], { outputs: { ip: '{{ steps.found.resource.labels.ip }}' } });
+    await stacks.confirmFlat('forget source --stack base');
     await stacks.confirmFlat('apply --stack base');
     await relabel('source', { ip: 'b1' });
     const { code, output } = await stacks.runFlat('drift --stack base --grants --who');
@@ -144,7 +145,8 @@ describe('drift', () => {
     if (isRead) {
       const read = { step: 'found', action: 'google.pubsub.topics.describe', input: { name: SOURCE } };
       stacks.writeWorkflow([read], { outputs: { ip: TAKEN.replace('source', 'found') } });
-      await stacks.confirmFlat('apply --stack base');
+      await stacks.confirmFlat('forget source --stack base');
+      await stacks.confirmFlat('apply --stack base --prune');
     }
     const base = cloud.readText('app.yaml');
     stacks.writeWorkflow(steps);

@@ -342,9 +342,10 @@ test('the buckets of the states and of the event log are in use, and no plan adv
   const { stdout, stderr } = await cloud.run([...line.split(' '), ...urns.flatMap((urn) => ['--target', urn])], env);
   expect(flat(stdout + stderr)).toMatch(/used by the Terraform states in gs:\/\/acme-tfstate.*x.yaml was not written/);
   expect(flat(stdout)).toContain('used by the event log in gs://acme-log');
-  cloud.declare(
-    ['acme-tfstate', 'acme-log'].map((name) => google(name, 'storage.buckets.delete', { name: `b/${name}` })),
-  );
+  cloud.declare([
+    ORDERS,
+    ...['acme-tfstate', 'acme-log'].map((name) => google(name, 'storage.buckets.delete', { name: `b/${name}` })),
+  ]);
   const plan = flat((await cloud.run(['plan', 'playbook.yaml'])).stdout);
   expect(plan).toContain('It holds a Terraform state or an event log.');
   expect(plan).not.toContain('storage rm');

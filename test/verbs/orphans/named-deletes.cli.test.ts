@@ -328,7 +328,7 @@ test("the plan of a delete step knows a machine's address and a grant's member, 
     service('api', 'redis://10.1.0.77:6379'),
     grant('reads', { project_id: 'acme-shop', role: 'roles/viewer', member: `serviceAccount:${email}` }),
   ]);
-  await cloud.applied();
+  await cloud.applied('--prune');
   const steps = [
     google('cache', 'compute.instances.delete', { name: `${ZONE}/instances/cache` }),
     google('robot', 'iam.serviceAccounts.delete', { name: `${SHOP}/serviceAccounts/${email}` }),

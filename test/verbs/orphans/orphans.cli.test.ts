@@ -29,7 +29,7 @@ const threePlaybooks = rewinding(async () => {
   cloud.write(projects('prod', ['prod-a1', 'prod-a2', 'prod-a3']), 'a.yaml');
   cloud.write(projects('prod', ['prod-b1', 'prod-b2']), 'b.yaml');
   cloud.write(projects('dev', ['dev-c1', 'dev-c2']), 'c.yaml');
-  for (const file of ['a.yaml', 'b.yaml', 'c.yaml']) await cloud.confirm('apply', file);
+  for (const file of ['a.yaml', 'b.yaml', 'c.yaml']) await cloud.confirm('apply --no-prune', file);
   cloud.resetRequests();
   return cloud;
 });
@@ -232,7 +232,7 @@ it('an API that two stacks of infra.yaml enable is no conflict', async () => {
   for (const stack of ['dev', 'test']) {
     const api = enable('api', { project_id: 'prod-a1', service_name: 'pubsub.googleapis.com' });
     cloud.write({ defaults: { stack }, steps: [api] }, 'api.yaml');
-    await cloud.confirm('apply', 'api.yaml');
+    await cloud.confirm('apply --no-prune', 'api.yaml');
   }
   expect((await orphans(cloud, 'api.yaml')).document.conflicts).toHaveLength(1);
   cloud.writeText('infra.yaml', 'stacks: { dev: {}, test: {} }\n');

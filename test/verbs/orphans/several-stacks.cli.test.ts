@@ -57,16 +57,16 @@ test('orphans does not guess at a stack that owns resources and lacks an output'
 });
 
 test("the advice on orphans keeps the run's stack and selection, and offers no prune that would miss them", async () => {
-  const stacks = await openOrganisation([PROJECT, topic('old'), topic('older')]);
+  const stacks = await openOrganisation([PROJECT, topic('stays'), topic('old'), topic('older')]);
   const { cloud } = stacks;
   await stacks.confirmFlat('apply --all');
-  stacks.writeWorkflow([PROJECT]);
+  stacks.writeWorkflow([PROJECT, topic('stays')]);
   const { stdout } = await cloud.run(['orphans', '--stack', 'prod', '--target', 'old']);
   expect(stdout).toContain('To keep it, and stop managing it:\n  infra forget old --stack prod');
   await cloud.confirm(`apply ${/To delete it, apply this plan:\s+infra plan (.*)/.exec(stdout)?.[1]}`);
   expect((await cloud.json('orphans --all')).orphans.map(stackAndName)).toEqual(['dev old', 'dev older', 'prod older']);
 
-  stacks.writeWorkflow([PROJECT], { metadata: { name: 'renamed' } });
+  stacks.writeWorkflow([PROJECT, topic('stays')], { metadata: { name: 'renamed' } });
   expect(await stacks.runFlat('orphans --stack prod')).toMatchObject(
     ended(2, 'To delete it, rerun orphans with: --plan-destroy'),
   );

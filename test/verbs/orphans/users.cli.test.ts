@@ -308,6 +308,10 @@ test('on Yandex Cloud a resource has its line, and goes by the printed way throu
   expect(stdout).toMatch(/import it first.*x.yaml was not written/s);
   expectExit(await cloud.run([...printedImport(stdout), '--out', 'found.yaml']), 0);
   await cloud.confirm('apply found.yaml');
+  const { steps } = await cloud.json('destroy found.yaml --include-found');
+  const held = steps.filter((step: { held: string | null }) => step.held !== null);
+  expect(held).toMatchObject([{ address: 'data', held: 'protected' }]);
+  cloud.writeText('found.yaml', `${cloud.readText('found.yaml')}unprotect:\n  - ${held[0].urn}\n`);
   await cloud.confirm('destroy found.yaml --include-found');
   expect(await cloud.json(ORPHANS)).toMatchObject({ unmanaged: [], orphans: [], managed: 1 });
 });
