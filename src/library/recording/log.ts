@@ -23,12 +23,16 @@ export interface LogSnapshot {
 }
 
 const text = z.string();
+const STACK_ROW = z.union([
+  z.object({ type: z.literal('stack.leftovers'), stack: text, playbook: text, urns: z.array(text) }),
+  z.object({ type: z.enum(['stack.outputs', 'stack.needs']), stack: text, outputs: z.record(text, z.unknown()) }),
+]);
 export const LOG_SNAPSHOT = z.object({
   owned: z.array(z.object({ urn: text, stack: text, provider: text, resourceType: text })),
   tombstones: z.array(z.tuple([text, z.object({ urn: text })])),
   protection: z.array(z.tuple([text, z.nullable(z.boolean())])),
   open_intents: z.array(z.object({ intent: z.object({ urn: text, address: text }) })),
-  stack_rows: z.optional(z.array(z.object({ type: text, stack: text, outputs: z.record(text, z.unknown()) }))),
+  stack_rows: z.optional(z.array(STACK_ROW)),
   targets: z.array(text),
   diagnostics: z.array(RECORDED_DIAGNOSTIC),
 });
