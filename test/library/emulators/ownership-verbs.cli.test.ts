@@ -37,7 +37,7 @@ describe('against the embedded emulator', () => {
     expect(await jsonOnEmulator(['log', 'owned'])).toMatchObject({
       document: { owned: [{ urn: FOLDER, stack: '<unscoped>' }] },
     });
-    expect(await jsonOnEmulator(['log', 'verify'])).toMatchObject({ document: { ok: true, rows: 3 } });
+    expect(await jsonOnEmulator(['log', 'verify'])).toMatchObject({ document: { ok: true, rows: 4 } });
     expect((await jsonOnEmulator(['why', FOLDER])).document.history).toHaveLength(3);
     expect(
       (await jsonOnEmulator(['inventory', '--from', 'organizations/123456789012'])).document.resources,

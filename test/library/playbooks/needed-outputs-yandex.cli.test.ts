@@ -85,8 +85,8 @@ test('a stack builds on the network and the account of another, which then stay'
   expect((await cloud.json('destroy --stack net')).summary).toMatchObject({ delete: 0, blocked: 4 });
 
   write('net', FOLDER, [SPARE]);
-  expect((await cloud.json('plan --stack net --prune')).summary).toMatchObject({ delete: 0, held: 3 });
-  await cloud.confirm('apply --stack net');
+  expect((await cloud.json('plan --stack net')).summary).toMatchObject({ delete: 0, held: 3 });
+  await cloud.confirm('apply --stack net --no-prune');
   expect((await cloud.json('drift --stack app')).summary).toMatchObject({ in_sync: 5 });
   await cloud.confirm('destroy --stack app');
   expect((await cloud.json('plan --stack net --prune')).summary).toMatchObject({ delete: 3, held: 0 });

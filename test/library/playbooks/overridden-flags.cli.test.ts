@@ -6,7 +6,8 @@ import { named, open } from './support/workloads.ts';
 test.each([
   ['--stack preview-17', ['FLAG_UNUSED']],
   ['--reconcile adopt', ['FLAG_UNUSED']],
-  ['--include-found', ['FLAG_UNUSED']],
+  ['--include-found --no-prune', ['FLAG_UNUSED']],
+  ['--include-found', []],
   ['--take-over dev', []],
   ['--stack prod --reconcile enforce --include-found --prune', []],
 ])('plan %s of an enforced playbook of prod gives %j', async (flags, codes) => {

@@ -148,8 +148,8 @@ it('each playbook is pruned by its own defaults', async () => {
   write('net', 'roles/editor');
   write('web', 'roles/editor');
   await cloud.confirm('apply', ...BOTH);
-  write('net', 'roles/viewer', { dry_run: true });
-  write('web', 'roles/viewer', { prune: true });
+  write('net', 'roles/viewer', { dry_run: true, prune: false });
+  write('web', 'roles/viewer');
   expect((await cloud.planOf(...BOTH)).plan.undeclared).toHaveLength(2);
   expect(await deletions()).toEqual([['group:web@acme.example', null]]);
   expect(await deletions('--prune', '--target', 'net/admins')).toEqual([['group:net@acme.example', 'dry_run']]);

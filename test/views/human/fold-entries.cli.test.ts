@@ -79,7 +79,7 @@ workflow:
   test('names a single resource twice, under the step that declared it', async () => {
     const cloud = await openProject();
     await applySteps(cloud, [topic('kept'), topic('old')]);
-    await applySteps(cloud, [topic('kept')]);
+    cloud.declare([topic('kept')]);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
     expect(stdout).toMatch(/^- old: delete /m);
     expect(timesIn(stdout, 'old-topic')).toBe(2);

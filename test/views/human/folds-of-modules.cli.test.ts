@@ -77,9 +77,9 @@ test('a failure', async () => {
 test("a module's use that is no longer declared is one line", async () => {
   const cloud = await openTeam(project, team('red'));
   write(cloud, project);
-  const { plan } = await reports(cloud, 'plan');
+  const { plan } = await reports(cloud, 'plan', '--no-prune');
   expect(plan).toContain('No longer declared (8):\n  red: 8 resources, 1 of them protected (-v lists them)\n');
-  expect((await cloud.run(['plan', 'playbook.yaml', '-v'])).stdout).toMatch(
+  expect((await cloud.run(['plan', 'playbook.yaml', '--no-prune', '-v'])).stdout).toMatch(
     /red\/home: project acme-red.*\n +urn: \S+project:acme-red/,
   );
 });

@@ -178,7 +178,7 @@ test('a comment advises no flag, and no end of a use that the plan ends', async 
   expect(pruned.whole).toMatch(/app\/reads.*It is deleted together with the protected resource that keeps it/);
   expect(pruned.whole).not.toMatch(/End that use first| -v /);
 
-  const left = await commentOn(GOOGLE, [PROJECT, grant('eve', 'roles/viewer')], [PROJECT]);
+  const left = await commentOn({ ...GOOGLE, prune: false }, [PROJECT, grant('eve', 'roles/viewer')], [PROJECT]);
   expect(left.whole).toContain('Set prune: true under defaults to delete them.');
   expect(left.whole).not.toContain('--prune');
 });

@@ -18,7 +18,7 @@ test('each format for people names a removed resource by its step, in one entry'
   write(playbook('shop', topic('kept'), topic('old')));
   await apply();
   write(playbook('shop', topic('kept')));
-  expect((await run('plan')).stdout).toContain('  old: Pub/Sub topic "projects/acme-shop/topics/old"\n');
+  expect((await run('plan', '--no-prune')).stdout).toContain('  old: Pub/Sub topic "projects/acme-shop/topics/old"\n');
   for (const format of ['human', 'markdown', 'html']) {
     const { stdout } = await run('plan', '--prune', '--format', format);
     expect(stdout, format).toContain('topics/old');

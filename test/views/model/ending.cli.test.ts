@@ -65,7 +65,7 @@ test('each verb counts what --target or --exclude left out', async () => {
     'unselected_resources',
     '1 resource .*--target',
   );
-  await applySteps(cloud, [topic('orders')]);
+  await applySteps(cloud, [topic('orders')], { prune: false });
   const orphan = `google:pubsub:topics:${PROJECT}/topics/refunds`;
   await expectGap(
     cloud,

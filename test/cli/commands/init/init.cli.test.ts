@@ -301,7 +301,8 @@ test.each(FORGES)('%s: no written file has a key or a flag for pruning', async (
   const { written } = JSON.parse(
     await succeed(`init --ci ${kind} --previews --project acme-shop --format json`, { cwd }),
   );
-  expect(written.filter((path: string) => /prune:|dropped_fields|--prune/.test(read(path)))).toEqual([]);
+  const own = written.filter((path: string) => path !== 'infra.schema.json');
+  expect(own.filter((path: string) => /prune:|dropped_fields|--prune/.test(read(path)))).toEqual([]);
 });
 
 test('a member who is removed from the example loses access without --prune', async () => {

@@ -55,7 +55,7 @@ test('a held deletion on Yandex has the name that the log knows', async () => {
 
 test("the hints give up an adopted resource whose step has another one now, and show's list marks it", async () => {
   const cloud = await openProject();
-  const nameTopic = (name: string) => cloud.declare([topicNamed('jobs', name)]);
+  const nameTopic = (name: string) => cloud.declare([topicNamed('jobs', name)], { prune: false });
   nameTopic('first');
   await cloud.applied('--eventlog', 'other.jsonl');
   await cloud.applied();
@@ -93,9 +93,10 @@ test('the stack that gives steps away says so once, and does not offer to delete
   stacks.writeWorkflow([rest, gone, ...moved], {}, 'old.yaml');
   await stacks.confirmFlat('apply --stack old');
   stacks.writeWorkflow(moved, {}, 'new.yaml');
-  stacks.writeWorkflow([rest], {}, 'old.yaml');
+  const optedOut = { defaults: { ...stacks.cloud.defaults, prune: false } };
+  stacks.writeWorkflow([rest], optedOut, 'old.yaml');
   expect((await stacks.runFlat('plan --stack old')).output).toMatch(/to hand over those .*, and to delete the rest\./);
-  stacks.writeWorkflow([rest, gone], {}, 'old.yaml');
+  stacks.writeWorkflow([rest, gone], optedOut, 'old.yaml');
   const { output } = await stacks.runFlat('plan --stack old');
   expect(output).toMatch(/one: .*, declared by stack "new" two/);
   expect(output).toContain('Plan with --prune to hand them over.');

@@ -46,7 +46,7 @@ test('one orphan', async () => {
 
     1 orphaned.
     To delete it, apply this plan:
-      infra plan --prune playbook.yaml
+      infra plan playbook.yaml
     To keep it, and stop managing it:
       infra forget orders --endpoint http://127.0.0.1:8089
     "

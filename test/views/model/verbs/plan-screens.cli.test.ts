@@ -29,7 +29,7 @@ const YANDEX = `apiVersion: infra/v1
 metadata: { name: shop }
 defaults: { reconcile: enforce, auth: { type: yc_profile }, settings: { folder_id: b1gexamplefolder0001 }, identity: { project: app, owner: web } }
 workflow:
-  - { step: disk, action: yandex.compute.disk.ensure, input: { zone_id: ru-central1-a, name: boot, size_gib: 20, image_family: ubuntu-2204-lts } }
+  - { step: disk, action: yandex.compute.disk.ensure, protect: false, input: { zone_id: ru-central1-a, name: boot, size_gib: 20, image_family: ubuntu-2204-lts } }
   - { step: assets, action: yandex.storage.bucket.ensure, input: { name: acme-shop-assets } }
 `;
 
