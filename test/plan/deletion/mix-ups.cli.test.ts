@@ -52,7 +52,7 @@ interface Changes {
 }
 
 /** The steps, applied in `prod`, which is the default stack. `write` changes the playbook. */
-async function given(steps: readonly object[], first: Changes = {}) {
+async function openApplied(steps: readonly object[], first: Changes = {}) {
   const cloud = await empty();
   cloud.writeText('infra.yaml', 'stack: prod\n');
   const write = (workflow: readonly object[], { workload, defaults, ...more }: Changes = {}) =>
@@ -93,7 +93,7 @@ const paste = (cloud: AnyCloud, hint: string) =>
 
 describe('most steps lose their resources', () => {
   test('more than half is refused, and half is not', async () => {
-    const { cloud, write } = await given([A, B, C, D]);
+    const { cloud, write } = await openApplied([A, B, C, D]);
     write([A, B]);
     expect(await deletes(cloud)).toEqual(['c', 'd']);
     write([A, topic('e'), topic('f'), topic('g')]);
@@ -103,7 +103,7 @@ describe('most steps lose their resources', () => {
   });
 
   test('a lone resource may be renamed, but not removed', async () => {
-    const { cloud, write } = await given([A, grant('viewer', { member: 'user:ann@acme.example' })]);
+    const { cloud, write } = await openApplied([A, grant('viewer', { member: 'user:ann@acme.example' })]);
     write([topic('a', 'other')]);
     expect(await deletes(cloud)).toContain('a');
     write([topic('other')]);
@@ -113,7 +113,7 @@ describe('most steps lose their resources', () => {
   });
 
   test('a loop or a module is one step', async () => {
-    const { cloud, write } = await given([A]);
+    const { cloud, write } = await openApplied([A]);
     cloud.writeText(
       'three.yaml',
       yamlText({ apiVersion: 'infra/v1', metadata: { name: 'module' }, workflow: [B, C, D] }),
@@ -134,7 +134,7 @@ describe('most steps lose their resources', () => {
       grant('bob', { member: 'user:bob@acme.example' }),
       member('{{ steps.staff.resource.name }}'),
     ];
-    const { cloud, write } = await given([A, B, C, group('staff'), ...others]);
+    const { cloud, write } = await openApplied([A, B, C, group('staff'), ...others]);
     write([A, B, group('staff')]);
     expect((await deletes(cloud)).length).toBeGreaterThanOrEqual(5);
     write([group('staff'), ...others]);
@@ -144,7 +144,7 @@ describe('most steps lose their resources', () => {
   test('prune: true changes nothing, and recorded leftovers count on neither side', async () => {
     const [E, F] = [topic('e'), topic('f')];
     const defaults = { prune: true };
-    const { cloud, write } = await given([A, B, C, D, E, F]);
+    const { cloud, write } = await openApplied([A, B, C, D, E, F]);
     write([A, B], { defaults });
     await refusal(cloud);
     write([A, B, C]);
@@ -156,7 +156,7 @@ describe('most steps lose their resources', () => {
   });
 
   test('--target does not get one of its deletes through', async () => {
-    const { cloud, write } = await given([A, B, C]);
+    const { cloud, write } = await openApplied([A, B, C]);
     write([A]);
     expect(blockIn((await refusal(cloud, 'plan playbook.yaml --target b')).hint)).toBe(
       `\nunprotect:\n  - ${urnOf('b')}`,
@@ -169,7 +169,7 @@ describe('a step moves to another project', () => {
   const moved = (step: object) => ({ ...step, project: 'acme-dev' });
 
   test('one step among many is refused, with the cause, the file and the project in that order', async () => {
-    const { cloud, write } = await given([A, B, C]);
+    const { cloud, write } = await openApplied([A, B, C]);
     write([A, B, moved(C)]);
     expect((await refusal(cloud, 'plan playbook.yaml --stack prod')).detail).toBe(
       `The variables may be those of another stack. In playbook.yaml, step c moves from project acme-prod to project acme-dev. The plan would delete ${urnOf('c')} of stack prod, so none of it is applied.`,
@@ -177,7 +177,7 @@ describe('a step moves to another project', () => {
   });
 
   test('a run with values and no stack is told of --stack first, and that hint works', async () => {
-    const { cloud } = await given([A]);
+    const { cloud } = await openApplied([A]);
     const { detail, hint } = await refusal(cloud, 'plan playbook.yaml --set project=acme-dev');
     expect(detail).toMatch(/^--stack may be missing: this run applies the values of --set to stack prod\. .*acme-dev/);
     expect(hint).toMatch(/^For another copy, add --stack/);
@@ -187,7 +187,7 @@ describe('a step moves to another project', () => {
 
   test('a grant counts, and so does a loop whose keys change with the project', async () => {
     const viewer = grant('viewer', { member: 'user:ann@acme.example' });
-    const { cloud, write } = await given([A, B, viewer, LOOP]);
+    const { cloud, write } = await openApplied([A, B, viewer, LOOP]);
     write([A, B, moved(viewer), LOOP]);
     expect((await refusal(cloud)).detail).toContain('step viewer moves');
     write([A, B, viewer, moved(LOOP)], { workload: { names: ['cy'] } });
@@ -196,7 +196,7 @@ describe('a step moves to another project', () => {
 
   test("one element of a loop over projects may take another's place", async () => {
     const each = (loop: object) => topic('each', 'projects/{{ item.value }}/topics/{{ item.key }}', { loop });
-    const { cloud, write } = await given([A, each({ one: 'acme-prod', two: 'acme-prod' })]);
+    const { cloud, write } = await openApplied([A, each({ one: 'acme-prod', two: 'acme-prod' })]);
     write([A, each({ one: 'acme-prod', three: 'acme-dev' })]);
     expect(await deletes(cloud)).toEqual(['two']);
   });
@@ -204,7 +204,7 @@ describe('a step moves to another project', () => {
 
 describe('a loop becomes empty', () => {
   test('a loop of two is refused, but not its last element, nor a step that is removed or disabled', async () => {
-    const { cloud, write } = await given([A, B, LOOP]);
+    const { cloud, write } = await openApplied([A, B, LOOP]);
     write([A, B, LOOP], { workload: { names: [] } });
     expect((await refusal(cloud)).detail).toMatch(
       /^A variable .* the loop of step queues had 2 elements, and is now empty/,
@@ -223,7 +223,7 @@ describe('a loop becomes empty', () => {
   });
 
   test("a module's loop counts its own elements", async () => {
-    const { cloud, write } = await given([A, B]);
+    const { cloud, write } = await openApplied([A, B]);
     const inner = topic('of', '{{ workload.use }}-{{ item }}', { loop: '{{ workload.list }}' });
     const inputs = { use: { type: 'string' }, list: { type: 'array' } };
     cloud.writeText(
@@ -247,7 +247,7 @@ describe('a loop becomes empty', () => {
   test('an emptied list of people is revoked', async () => {
     const viewers = grant('viewers', { member: 'user:{{ item }}@acme.example' }, { loop: '{{ workload.names }}' });
     const steps = [group('staff'), member('{{ steps.staff.resource.name }}'), viewers];
-    const { cloud, write } = await given(steps);
+    const { cloud, write } = await openApplied(steps);
     write(steps, { workload: { names: [] } });
     expect((await cloud.applied()).summary.deleted).toBe(4);
   });
@@ -257,7 +257,7 @@ describe('a run without a stack brings values, and a step names a new resource',
   const STAGE = 'plan playbook.yaml --set env=stage';
 
   test('--set and --workload are refused, also the second time', async () => {
-    const { cloud } = await given([WEB, A, B]);
+    const { cloud } = await openApplied([WEB, A, B]);
     cloud.writeText('stage.yaml', 'env: stage\n');
     const digest = await cloud.digestOf(`${STAGE} --stack prod --no-save`);
     for (const line of [STAGE, `apply playbook.yaml --set env=stage --confirm ${digest}`, STAGE])
@@ -266,14 +266,14 @@ describe('a run without a stack brings values, and a step names a new resource',
   });
 
   test('the same change passes with --stack, or as an edit', async () => {
-    const { cloud, write } = await given([WEB, A, B]);
+    const { cloud, write } = await openApplied([WEB, A, B]);
     expect(await deletes(cloud, `${STAGE} --stack prod`)).toEqual(['web-prod']);
     write([WEB, A, B], { workload: { env: 'stage' } });
     expect(await deletes(cloud)).toEqual(['web-prod']);
   });
 
   test('the default stack of infra.yaml is no --stack, and a digest alone keeps what was named', async () => {
-    const { cloud } = await given([WEB, A, B]);
+    const { cloud } = await openApplied([WEB, A, B]);
     cloud.writeText('infra.yaml', 'stack: prod\nplaybooks: [playbook.yaml]\nstacks: { prod: {} }\n');
     await refusal(cloud, 'plan --set env=stage');
     const digest = await cloud.digestOf('plan --stack prod --set env=stage');
@@ -281,7 +281,7 @@ describe('a run without a stack brings values, and a step names a new resource',
   });
 
   test("a --stack that the playbook's own stack overrules names none, and the hint says so", async () => {
-    const { cloud, write } = await given([WEB], { defaults: { stack: 'shop' } });
+    const { cloud, write } = await openApplied([WEB], { defaults: { stack: 'shop' } });
     cloud.writeText('infra.yaml', '{}\n');
     const { detail, hint } = await refusal(cloud, `${STAGE} --stack stage`);
     expect(detail).toMatch(/^The playbook's own stack overrules stage: this run applies .* to stack shop\./);
@@ -294,13 +294,13 @@ describe('a run without a stack brings values, and a step names a new resource',
   });
 
   test('a loop that gets only new keys counts, and one that keeps an element does not', async () => {
-    const { cloud } = await given([LOOP, A, B]);
+    const { cloud } = await openApplied([LOOP, A, B]);
     await refusal(cloud, 'plan playbook.yaml --set names=["cy"]');
     expect(await deletes(cloud, 'plan playbook.yaml --set names=["ann","cy"]')).toEqual(['queue-bob']);
   });
 
   test('a removed step is not renamed', async () => {
-    const { cloud, write } = await given([WEB, A, B]);
+    const { cloud, write } = await openApplied([WEB, A, B]);
     write([A, B]);
     expect(await deletes(cloud, STAGE)).toEqual(['web-prod']);
   });
@@ -312,12 +312,12 @@ describe('a run without a stack brings values, and a step names a new resource',
   });
 
   test('it passes if something that remains used the old one', async () => {
-    const { cloud } = await given([WEB, A, user]);
+    const { cloud } = await openApplied([WEB, A, user]);
     expect(await deletes(cloud, STAGE)).toEqual(['web-prod']);
   });
 
   test('it passes if an earlier apply has moved that user already', async () => {
-    const { cloud } = await given([WEB, A, user]);
+    const { cloud } = await openApplied([WEB, A, user]);
     await cloud.applied('--set', 'env=stage', '--exclude', urnOf('web-prod'));
     expect(await deletes(cloud, STAGE)).toEqual(['web-prod']);
   });
@@ -326,7 +326,7 @@ describe('a run without a stack brings values, and a step names a new resource',
     const viewer = grant('viewer', { member: 'user:{{ workload.who }}@acme.example', role: '{{ workload.role }}' });
     const members = member('{{ steps[workload.group].resource.name }}');
     const workload = { who: 'ann', role: 'roles/viewer', group: 'staff' };
-    const { cloud } = await given([group('staff'), group('guests'), viewer, members], { workload });
+    const { cloud } = await openApplied([group('staff'), group('guests'), viewer, members], { workload });
     expect(await deletes(cloud, 'plan playbook.yaml --set who=bob --set names=["cy"]')).toHaveLength(3);
     expect((await refusal(cloud, 'plan playbook.yaml --set role=roles/browser')).detail).toContain('step viewer');
     expect((await refusal(cloud, 'plan playbook.yaml --set group=guests')).detail).toContain('step members');
@@ -335,7 +335,7 @@ describe('a run without a stack brings values, and a step names a new resource',
 
 describe('what lifts it', () => {
   test('--prune does', async () => {
-    const { cloud, write } = await given([A, B, C]);
+    const { cloud, write } = await openApplied([A, B, C]);
     write([A]);
     expect((await refusal(cloud)).hint).toContain('pass --prune');
     expect((await cloud.applied('--prune')).summary.deleted).toBe(2);
@@ -344,7 +344,7 @@ describe('what lifts it', () => {
   test('the printed block has one resource of each step, but none that stays, and all of it is needed', async () => {
     const viewer = grant('viewer', { member: 'user:ann@acme.example' });
     const steps = [LOOP, bucket('files'), topic('kept', 'kept', { protect: true }), viewer];
-    const { cloud, write } = await given(steps);
+    const { cloud, write } = await openApplied(steps);
     const workload = { project: 'acme-dev' };
     write(steps, { workload, unprotect: [urnOf('queue-bob')] });
     const { hint: forRest } = await refusal(cloud);
@@ -361,13 +361,13 @@ describe('what lifts it', () => {
 
   test('an entry for a resource that stays lifts nothing', async () => {
     const some = { ...LOOP, protect: "{{ item == 'ann' }}" };
-    const { cloud, write } = await given([A, B, some]);
+    const { cloud, write } = await openApplied([A, B, some]);
     write([A, B, some], { workload: { names: [] }, unprotect: [urnOf('queue-ann')] });
     expect(blockIn((await refusal(cloud)).hint)).toBe(`\n  - ${urnOf('queue-bob')}`);
   });
 
   test('a plan that deletes none of them is no mix-up', async () => {
-    const { cloud, write } = await given([A, bucket('files'), bucket('logs')]);
+    const { cloud, write } = await openApplied([A, bucket('files'), bucket('logs')]);
     write([A]);
     expect(await deletes(cloud)).toEqual([]);
     write([api('pubsub')]);
@@ -392,7 +392,7 @@ describe('what lifts it', () => {
   });
 
   test('an ephemeral stack is exempt', async () => {
-    const { cloud, write } = await given([api('pubsub')]);
+    const { cloud, write } = await openApplied([api('pubsub')]);
     cloud.writeText('infra.yaml', STACKS.replace('app.yaml', 'playbook.yaml'));
     write([A, B, C]);
     await cloud.applied('--stack', 'pr-7');
@@ -433,7 +433,7 @@ describe('what lifts it', () => {
   });
 
   test('a resume is not judged again', async () => {
-    const { cloud, write } = await given([A, B, C, D]);
+    const { cloud, write } = await openApplied([A, B, C, D]);
     write([A, topic('b', 'b2'), topic('c', 'c2'), D]);
     const digest = await cloud.digestOf('plan playbook.yaml --set env=x --prune');
     const body = { error: { code: 400, status: 'FAILED_PRECONDITION', message: 'no' } };
@@ -445,7 +445,7 @@ describe('what lifts it', () => {
 });
 
 test('a plan of several stacks is refused whole, and names the stack that does not fit', async () => {
-  const { cloud, write } = await given([api('pubsub')]);
+  const { cloud, write } = await openApplied([api('pubsub')]);
   cloud.writeText('infra.yaml', STACKS.replace('app.yaml', 'playbook.yaml'));
   write([api('pubsub'), WEB, topic('own', 'of-{{ infra.stack }}')]);
   await cloud.confirm('apply --all');

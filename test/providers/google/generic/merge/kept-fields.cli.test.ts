@@ -9,7 +9,7 @@ import { codesIn, KINDS } from './support/clearing.ts';
 
 type Kind = keyof typeof KINDS;
 
-function declare(cloud: Cloud, kind: Kind, fields: object, keys = {}, defaults = {}): void {
+function declareKind(cloud: Cloud, kind: Kind, fields: object, keys = {}, defaults = {}): void {
   const { action, input, needs } = KINDS[kind];
   cloud.declare([...needs, google('it', `${action}.ensure`, { ...input, ...fields }, keys)], defaults);
 }
@@ -23,9 +23,9 @@ async function apply(cloud: Cloud, ...flags: readonly string[]) {
   return { code, step: stepAt(plan, 'it'), sent };
 }
 
-async function applied(kind: Kind, fields: object): Promise<Cloud> {
+async function openWithKind(kind: Kind, fields: object): Promise<Cloud> {
   const cloud = await openProject();
-  declare(cloud, kind, fields);
+  declareKind(cloud, kind, fields);
   expect((await apply(cloud)).code).toBe(0);
   return cloud;
 }
@@ -39,8 +39,8 @@ const SETTLED = { plan: 0, drift: 0 };
 const OPEN = { plan: 2, drift: 2 };
 
 test('a field that has left its step is cleared', async () => {
-  const cloud = await applied('firewall', { priority: 5 });
-  declare(cloud, 'firewall', {});
+  const cloud = await openWithKind('firewall', { priority: 5 });
+  declareKind(cloud, 'firewall', {});
   expect(await apply(cloud)).toMatchObject({ code: 0, sent: [{ priority: 1000 }] });
   expect(await exitsOf(cloud)).toEqual(SETTLED);
 });
@@ -50,8 +50,8 @@ test.each([
   ['prune: false', { prune: false }, []],
   ['--no-prune', {}, ['--no-prune']],
 ])('%s keeps it, with exit 0', async (_, defaults, flags) => {
-  const cloud = await applied('firewall', { priority: 5 });
-  declare(cloud, 'firewall', {}, {}, defaults);
+  const cloud = await openWithKind('firewall', { priority: 5 });
+  declareKind(cloud, 'firewall', {}, {}, defaults);
   const { code, sent, step } = await apply(cloud, ...flags);
   expect([code, sent, codesIn(step)]).toEqual([0, [], ['FIELD_DROPPED']]);
 });
@@ -75,10 +75,10 @@ describe.each([
   },
 ] as const)('$title', ({ kind, fields, path, before, clearing }) => {
   async function open(): Promise<Cloud> {
-    const cloud = await applied(kind, fields);
-    declare(cloud, kind, {}, {}, before);
+    const cloud = await openWithKind(kind, fields);
+    declareKind(cloud, kind, {}, {}, before);
     await apply(cloud);
-    declare(cloud, kind, {});
+    declareKind(cloud, kind, {});
     expect(await apply(cloud)).toMatchObject({ code: 2, sent: [] });
     return cloud;
   }
@@ -98,7 +98,7 @@ describe.each([
   test('is not sent along with another edit', async () => {
     const cloud = await open();
     const other = kind === 'bucket' ? { labels: { team: 'shop' } } : { description: 'new' };
-    declare(cloud, kind, other);
+    declareKind(cloud, kind, other);
     expect(await apply(cloud)).toMatchObject({ code: 2, sent: [other] });
   });
 
@@ -110,7 +110,7 @@ describe.each([
     ...clearing.map((defaults) => ({ way: JSON.stringify(defaults), input: {}, keys: {}, defaults, writes: 1 })),
   ])('$way ends it', async ({ input, keys, defaults, writes }) => {
     const cloud = await open();
-    declare(cloud, kind, input, keys, defaults);
+    declareKind(cloud, kind, input, keys, defaults);
     const { code, sent } = await apply(cloud);
     expect([code, sent.length]).toEqual([0, writes]);
     expect(await exitsOf(cloud)).toEqual(SETTLED);
@@ -132,10 +132,10 @@ test.each([
   [{ dropped_fields: 'clear' }, true],
   [{ prune: true }, true],
 ])('with %j, drift says truly whether an apply clears a kept field', async (defaults, clears) => {
-  const cloud = await applied('firewall', { priority: 5 });
-  declare(cloud, 'firewall', {}, {}, { dropped_fields: 'keep' });
+  const cloud = await openWithKind('firewall', { priority: 5 });
+  declareKind(cloud, 'firewall', {}, {}, { dropped_fields: 'keep' });
   await apply(cloud);
-  declare(cloud, 'firewall', {}, {}, defaults);
+  declareKind(cloud, 'firewall', {}, {}, defaults);
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json']);
   expect(stdout.includes('The next apply clears it.')).toBe(clears);
   expect((await apply(cloud)).sent.length).toBe(Number(clears));
@@ -161,10 +161,10 @@ describe("a project's removed display name", () => {
 });
 
 test('a kept list that is declared again has no edit of the members that Google has added', async () => {
-  const cloud = await applied('machine', {});
+  const cloud = await openWithKind('machine', {});
   const { action, input } = KINDS.machine;
   cloud.declare([google('it', `${action}.ensure`, omit(input, ['networkInterfaces']))]);
   expect(await apply(cloud)).toMatchObject({ code: 2, sent: [] });
-  declare(cloud, 'machine', {});
+  declareKind(cloud, 'machine', {});
   expect(await apply(cloud)).toMatchObject({ code: 0, sent: [] });
 });
