@@ -130,7 +130,10 @@ export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions)
  * the playbook that the resource's fact names, else the alphabetically first that uses the resource's stack, else the
  * merged playbook of them all.
  */
-export function playbookOf({ playbook, options }: Prepared, owned: Pick<Owned, 'stack' | 'playbook'>): Playbook {
+export function playbookOf(
+  { playbook, options }: Pick<Prepared, 'playbook' | 'options'>,
+  owned: Pick<Owned, 'stack' | 'playbook'>,
+): Playbook {
   const parts = (playbook.parts ?? [])
     .filter((part) => mayBeOf(part, owned.stack))
     .sort((a, b) => compareText(a.name, b.name));

@@ -38,7 +38,7 @@ export interface OfflineStep {
   readonly form: string;
 }
 
-export interface OfflineStack {
+interface OfflineStack {
   readonly loaded: LoadedPlaybook;
   /** By their addresses in the stack. A skipped step is missing. */
   readonly steps: ReadonlyMap<string, OfflineStep>;

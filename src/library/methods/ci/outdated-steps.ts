@@ -7,13 +7,16 @@ import { isPending } from '../../../core/documents/plan.ts';
 import type { TipConflict } from '../../../core/documents/stack-selection.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
-import { claimsOn } from '../../../core/log/fold.ts';
+import { claimsOn, stackName } from '../../../core/log/fold.ts';
 import { isUnreadAddress } from '../../../core/steps/needed-outputs.ts';
 import { flattened, NO_SOURCES, type Sources } from '../../../core/steps/result-sources.ts';
 import { addressInStack, localAddress, playbooksIn } from '../../../core/steps/step.ts';
 import { jsonEquals, mapAt, objectOf, orNull, referencesIn } from '../../../core/values/value.ts';
 import { askGit, repositoryOf } from '../../../eventlog/file/git.ts';
+import type { Planning } from '../../../plan/context.ts';
 import { stacksOfPlaybooks } from '../../../plan/declared/in-playbook.ts';
+import { prunesWithoutFlag } from '../../../plan/declared/leftovers.ts';
+import { playbookOf } from '../../../plan/declared/undeclared-resources.ts';
 import type { PreparedStep } from '../../../plan/prepare/link-steps.ts';
 import { stepsOfOutput } from '../../../plan/published-outputs.ts';
 import type { StepRun } from '../../../plan/step-run.ts';
@@ -24,9 +27,10 @@ import type { CheckedApply } from '../../../verbs/apply.ts';
 import type { PlaybookRun } from '../../run/playbook-run.ts';
 import { readConfiguration, settingsOfStack } from '../../workspace/configuration.ts';
 import { pipelineFileOf } from '../../workspace/pipeline-file.ts';
+import type { LoadedPlaybook } from '../../workspace/workspace.ts';
 import { type ComparedJob, declaredLater, usedLater } from './declared-later.ts';
 import { lateRefusal, withComingOutputs } from './late-plan.ts';
-import { formOfOutput, OfflineCheckout, type OfflineStack, type StepAt } from './offline-steps.ts';
+import { formOfOutput, OfflineCheckout, type StepAt } from './offline-steps.ts';
 import { nullIfExpected, otherCheckout } from './read-checkout.ts';
 
 const NEWEST_JOB =
@@ -286,8 +290,6 @@ async function gainedReaders({ run, planned, tip }: ComparedJob): Promise<readon
   });
 }
 
-const PRUNE = 'defaults.prune';
-
 /** A prune has no step, but it may rest on two keys of the playbook. */
 async function changedRemovals({ own, tip, pending, planning }: ComparedJob): Promise<readonly Diagnostic[]> {
   const prunes = pending.filter(({ item }) => item.isPruned && !item.declaration.isByAuthority);
@@ -295,17 +297,27 @@ async function changedRemovals({ own, tip, pending, planning }: ComparedJob): Pr
   const found: Diagnostic[] = [];
   for (const [stack, runs] of groupBy(prunes, (run) => stackOfRun(own, run))) {
     const pruned = new Set(runs.map(({ urn, address }) => keyOf(urn ?? address)));
-    const keysOf = ({ loaded: { playbook } }: OfflineStack) => [
-      ...(playbook.prune && planning.prepared.options.prune == null ? [PRUNE] : []),
-      ...playbooksIn(playbook)
-        .flatMap(({ unprotect = [] }) => unprotect)
-        .flatMap(({ urn }) => (pruned.has(keyOf(urn)) ? urn : [])),
+    const [before, after] = [(await own.load(stack)).stack?.loaded, (await tip.load(stack)).stack?.loaded];
+    if (before === undefined || after === undefined) continue;
+    const listedIn = ({ playbook }: LoadedPlaybook) =>
+      new Set(playbooksIn(playbook).flatMap(({ unprotect = [] }) => unprotect.map(({ urn }) => keyOf(urn))));
+    const unlisted = listedIn(before).difference(listedIn(after));
+    const lost = [
+      ...(runs.some((run) => stopsPruning(planning, run, before, after)) ? ['defaults.prune'] : []),
+      ...(pruned.isDisjointFrom(unlisted) ? [] : ['unprotect']),
     ];
-    const [before = [], after = []] = [await own.load(stack), await tip.load(stack)].map((one) =>
-      one.stack === null ? [] : keysOf(one.stack),
-    );
-    const lost = before.filter((key) => !after.includes(key)).map((key) => (key === PRUNE ? key : 'unprotect'));
-    if (lost.length > 0) found.push(edited(stack, [...new Set(lost)]));
+    if (lost.length > 0) found.push(edited(stack, lost));
   }
   return found;
+}
+
+/** The resource's own playbook has opted out, or has gone back to the default, which holds that resource. */
+function stopsPruning(planning: Planning, run: StepRun, before: LoadedPlaybook, after: LoadedPlaybook): boolean {
+  const { ports, ownership, stackRows, prepared } = planning;
+  const owned = ownership.entryOf(run.address, stackName(run.stack));
+  if (owned == null || prepared.options.prune != null) return false;
+  if (playbookOf(before, owned).prune && !playbookOf(after, owned).prune) return true;
+  const prunes = ({ playbook, options }: LoadedPlaybook) =>
+    prunesWithoutFlag({ ports, model: ownership.model, stackRows, playbooks: [playbook], options }, [owned]);
+  return prunes(before) && !prunes(after);
 }

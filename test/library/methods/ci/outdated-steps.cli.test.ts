@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { openCompany, playbook, RULES } from '../../../support/ci/company.ts';
 import { FakeForge, FORGE_TOKEN } from '../../../support/ci/forge.ts';
 import { ended, openPull } from '../../../support/ci/pull.ts';
-import { edit } from '../../../support/ci/repository.ts';
+import { edit, planAndApply } from '../../../support/ci/repository.ts';
 import { isWrite } from '../../../support/cloud/google.ts';
 import { FOLDER, openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
@@ -37,6 +37,8 @@ const pay = (...more: string[]) => ({ 'pay.yaml': playbook('pay', more.join(''))
 
 interface Merges {
   readonly start?: Readonly<Record<string, string>>;
+  /** It is applied before `change`. */
+  readonly earlier?: Files;
   readonly change: Files;
   readonly later: Files;
   /** The job's words, with `$PWD` for its folder. */
@@ -45,7 +47,7 @@ interface Merges {
 }
 
 /** `change` is merged, and `later` after it. Returns the end of the first merge's job, and its comment. */
-async function lateJob({ start, change, later, words = `--env prod ${RULES}`, before }: Merges) {
+async function lateJob({ start, earlier, change, later, words = `--env prod ${RULES}`, before }: Merges) {
   const { forge, cloud, cwd, pull, write, checkOut, ci } = await openCompany({
     'infra.yaml': CONFIG,
     'ci.yml': '',
@@ -57,6 +59,10 @@ async function lateJob({ start, change, later, words = `--env prod ${RULES}`, be
   };
   const line = `--name prod -- ${words.replaceAll('$PWD', cwd)}`;
   const env = { INFRA_PIPELINE: '', CI_CONFIG_PATH: 'ci.yml', GITHUB_WORKFLOW_REF: '' };
+  if (earlier !== undefined) {
+    put('.', earlier);
+    await planAndApply('--all', { cwd, env: { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' } });
+  }
   put('.', change);
   const planned = await ci(`plan ${line}`, undefined, env);
   expect(planned.code, planned.output).toBe(0);
@@ -251,9 +257,32 @@ describe('a removal', () => {
     await expectRefusal({ start: cart(database), change, later: cart() }, 'changed or removed unprotect');
   });
 
-  test('that rests on defaults.prune', () => {
-    const change = { 'cart.yaml': playbook('cart').replace('reconcile:', 'prune: true, reconcile:') };
-    return expectRefusal({ ...HOTFIX, change, later: cart(), words: '--env prod' }, 'defaults.prune');
+  describe('that rests on defaults.prune', () => {
+    const words = '--env prod';
+    const pruning = (prune: boolean, text = playbook('cart')) =>
+      text.replace('reconcile:', `prune: ${prune}, reconcile:`);
+    const [ON, OFF] = [{ 'cart.yaml': pruning(true) }, { 'cart.yaml': pruning(false) }];
+
+    test.each([
+      ['the key', ON],
+      ['the default', cart()],
+    ])('by %s is refused after a later merge has opted out', async (_, change) => {
+      await expectRefusal({ ...HOTFIX, words, change, later: OFF }, 'defaults.prune');
+    });
+
+    test('is applied if the default does what a removed key did', () =>
+      expectApplied({ ...HOTFIX, words, change: ON, later: cart() }));
+
+    test("is refused if the resource's own playbook opts out, and not if another of its stack does", async () => {
+      const more = playbook('more').replace('{{ infra.stack }}', 'more');
+      const config = CONFIG.replace('[cart.yaml]', '[cart.yaml, more.yaml]');
+      const merges = { words, start: { ...HOTFIX.start, 'infra.yaml': config, 'more.yaml': more }, change: cart() };
+      await expectRefusal({ ...merges, later: OFF }, 'defaults.prune');
+      await expectApplied({ ...merges, later: { 'more.yaml': pruning(false, more) } });
+    });
+
+    test('of a leftover is refused once the key is gone', () =>
+      expectRefusal({ ...HOTFIX, earlier: OFF, words, change: ON, later: cart() }, 'defaults.prune'));
   });
 });
 
