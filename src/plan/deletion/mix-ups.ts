@@ -21,6 +21,8 @@ export interface MixUp {
   readonly playbook: Playbook;
   /** The first sign that still refuses the plan. */
   readonly sign: Sign;
+  /** The pruned resources of the steps that need an entry. */
+  readonly pruned: readonly Owned[];
   /** One pruned resource of each step that needs an entry of `unprotect`. */
   readonly toList: readonly Owned[];
 }
@@ -62,6 +64,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
   const { prepared, ownership, stackRows, ports } = context;
   const prunes = runs.filter(({ item }) => item.isPruned && !item.declaration.isByAuthority);
   const deleted = new Set(prunes.filter(hasPendingWrite).map(({ address }) => address));
+  const atStake = deleted.union(new Set(prunes.filter(waitsForSibling).map(({ address }) => address)));
   const handedOver = new Set(prunes.flatMap(({ item, address }) => (item.verdict?.kind === 'shared' ? address : [])));
   const lost = new Set(undeclared.all.filter(({ urn }) => !handedOver.has(urn)));
   const all = [...ownership.resources.values()].flat();
@@ -71,7 +74,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
   const recorded = new Set([...lost, ...all.filter(recordedBy([prepared.playbook], prepared.options))]);
   const byPlaybook = groupBy([...recorded], (owned) => `${owned.stack} ${playbookOf(prepared, owned).name}`);
   return [...byPlaybook.values()].flatMap((resources) => {
-    const first = resources.find((owned) => lost.has(owned) && deleted.has(owned.urn));
+    const first = resources.find((owned) => lost.has(owned) && atStake.has(owned.urn));
     if (first === undefined) return [];
     const [stack, playbook] = [first.stack, playbookOf(prepared, first)];
     if (!playbook.isOwnSyntax || ports.isEphemeral?.(stack)) return [];
@@ -90,19 +93,28 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
       isUsed: (urns) => urns.some((urn) => used().has(ownership.keyOf(urn))),
     };
 
-    const isDeleted = ({ urn }: Owned) => deleted.has(urn);
-    const confirmed = new Set(holdings.lost.filter((owned) => isDeleted(owned) && isListed(owned)).map(writtenStepOf));
-    const needsEntry = (owned: Owned) => isDeleted(owned) && !confirmed.has(writtenStepOf(owned));
-    const signs = SIGNS.flatMap((find) => find(holdings)).filter(({ resources }) => resources.some(needsEntry));
+    const confirmed = new Set(holdings.lost.filter((one) => atStake.has(one.urn) && isListed(one)).map(writtenStepOf));
+    const signs = SIGNS.flatMap((find) => find(holdings)).flatMap((sign) => {
+      // Steps that are gone may have moved to the sibling, but one that names a new resource has not.
+      const counted = sign.kind === 'moved' || sign.kind === 'renamed' ? atStake : deleted;
+      const resources = sign.resources.filter((one) => counted.has(one.urn) && !confirmed.has(writtenStepOf(one)));
+      return resources.length === 0 ? [] : { ...sign, resources };
+    });
     const [sign] = signs;
     if (sign === undefined) return [];
-    const bySteps = groupBy(signs.flatMap((one) => one.resources).filter(needsEntry), writtenStepOf);
+    const pruned = [...new Set(signs.flatMap((one) => one.resources))];
+    const bySteps = groupBy(pruned, writtenStepOf);
     // A grant's URN says least about its step.
     const toList = [...bySteps.values()].flatMap(
       (own) => own.find((owned) => !givesAccess(ownership, owned)) ?? own.slice(0, 1),
     );
-    return { stack, playbook, sign, toList };
+    return { stack, playbook, sign, pruned, toList };
   });
+}
+
+/** Such a hold ends by itself, so it does not make the rest of the plan right. */
+function waitsForSibling({ held }: StepRun): boolean {
+  return held?.reason === 'retained' && ['broken_playbook', 'unseen_playbook'].includes(held.why.key);
 }
 
 /** A step names a resource in another project, or whatever its cloud has in place of one. */

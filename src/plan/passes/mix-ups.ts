@@ -24,7 +24,10 @@ const CAUSES: Readonly<Record<MixUp['sign']['kind'], string>> = {
   most_steps: 'The variables may be wrong, or this may be another playbook with the same metadata.name.',
 };
 
-function refusalOf({ ports, ownership, prepared }: Planning, { stack, playbook, sign, toList }: MixUp): Diagnostic {
+function refusalOf(
+  { ports, ownership, prepared }: Planning,
+  { stack, playbook, sign, pruned, toList }: MixUp,
+): Diagnostic {
   const { values = null, isJob = false } = ports.invocation ?? {};
   const namesStack = ports.invocation?.namesStack(stack) ?? true;
   const isStated = [...playbook.steps, ...(playbook.defaults ?? [])].some((step) => step.stack === stack);
@@ -38,7 +41,7 @@ function refusalOf({ ports, ownership, prepared }: Planning, { stack, playbook, 
     : CAUSES[sign.kind];
   const urns = toList.map(({ urn }) => urn);
   const ofStack = mayLackStack || stack === UNSCOPED ? '' : ` of ${owner}`;
-  const detail = sentence`${cause} In ${playbook.path}, ${sign.words}. The plan would delete ${resourceList(urns)}${ofStack}, so none of it is applied.`;
+  const detail = sentence`${cause} In ${playbook.path}, ${sign.words}. The plan would delete ${resourceList(pruned.map(({ urn }) => urn))}${ofStack}, so none of it is applied.`;
 
   const wayToCopy = isStated
     ? `For another copy, remove "stack: ${stack}" from the playbook, and name each copy with --stack.`
