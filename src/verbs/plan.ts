@@ -14,6 +14,7 @@ import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
 import { uncoveredVariablesNote } from '../plan/decide/secret-notes.ts';
 import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
+import { areDecisive } from '../plan/declared/leftovers.ts';
 import { destroyWithNeeds } from '../plan/deletion/dependent-stacks.ts';
 import { orderByFreedNames } from '../plan/deletion/freed-names-and-contents.ts';
 import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/engine-ports.ts';
@@ -60,7 +61,8 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
     (plan.steps.some(({ recordsOutcome }) => recordsOutcome) ||
       run.leftovers.length > 0 ||
       refreshesLog({ ...planning, steps }, log.stackRows));
-  return { plan: { ...plan, diagnostics }, digestInput, ...(onlyRefreshes && { onlyRefreshes }) };
+  const recording = onlyRefreshes && areDecisive(run.leftovers, planning) && { recordsLeftovers: true };
+  return { plan: { ...plan, ...recording, diagnostics }, digestInput, ...(onlyRefreshes && { onlyRefreshes }) };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Says why an undeclared resource stays, and how to get it deleted.
 
 import { PUT_STEP_BACK, wordSharing } from '../../core/advised-edits.ts';
-import { listingWords, NO_LISTING } from '../../core/advised-listings.ts';
+import { ITS_FILE, listingWords, NO_LISTING } from '../../core/advised-listings.ts';
 import { advice, type Hint, hintText, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -253,13 +253,12 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
 
 /** For a resource that is held only because neither a flag nor a key has asked for its prune. */
 function wayPastDefault({ key }: Phrase, { ports }: Planning, { stack, step }: PreparedStep): Hint | undefined {
-  if (key === 'leftover') return `To delete it, plan with --prune, or ${LIST_IT}.`;
+  if (key === 'leftover') return `To delete it, plan with --prune, or list ${step.address} under unprotect.`;
   if (key === 'first_apply') return 'Apply this plan. The next one deletes it, because unprotect lists it.';
   if (key === 'not_enforcing') return 'To delete it, plan with --prune.';
   if (key === 'broken_playbook') return 'To delete it, fix that playbook.';
   if (key !== 'unseen_playbook') return undefined;
-  const listing = listingWords(ports.listings?.of(stack) ?? NO_LISTING, step.source.file);
-  return advice`To delete it, list every playbook of the stack: ${listing}.`;
+  return advice`To delete it, list that playbook too: ${listingWords(ports.listings?.of(stack) ?? NO_LISTING, ITS_FILE)}.`;
 }
 
 function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: PreparedStep): Hint {

@@ -34,7 +34,7 @@ function isLeftover(rows: readonly StackRow[], owned: Owned, { name }: Playbook)
 function holdsOfDefault({ ports, model, stackRows, playbooks, options, errors = [] }: PlainPlan) {
   const isGiven = recordedBy(playbooks, options);
   const unseenPlaybook = once((stack: string) => {
-    if (ports.otherPlaybooks?.knowsPlaybooksOf(stack)) return undefined;
+    if (ports.otherPlaybooks?.hasSharedList || ports.otherPlaybooks?.listsStack(stack)) return undefined;
     const claims = [...model.owned.values()].flatMap(claimsOn);
     return claims.find((claim) => claim.stack === stack && !isGiven(claim))?.playbook;
   });
@@ -113,4 +113,14 @@ export function leftoversRows(context: Planning, undeclared: readonly Owned[], r
   return playbooksIn(prepared.playbook)
     .filter(({ isOwnSyntax }) => isOwnSyntax)
     .flatMap((part) => [...stacksOfPlaybooks([part], prepared.options)].flatMap((stack) => rowOf(part, stack)));
+}
+
+/** Whether the rows decide what a later plain apply deletes. A plan without changes then still offers its apply. */
+export function areDecisive(rows: readonly LeftoversRow[], { prepared, ownership, stackRows }: Planning): boolean {
+  const prunes = playbooksIn(prepared.playbook).some(({ byDefault }) => byDefault === 'prunes');
+  return rows.some(({ stack, playbook, urns }) => {
+    const logged = leftoversOf(stackRows, stack, playbook);
+    if (logged !== undefined) return urns.some((urn) => !logged.has(urn));
+    return prunes && ownership.model.owned.values().some((owned) => owned.stack === stack);
+  });
 }

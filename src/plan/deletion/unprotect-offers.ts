@@ -77,7 +77,8 @@ export async function planWithOffers(
 function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readonly StepRun[]): Candidate {
   const stores = enclosing(ownership, candidate.owned).filter((outer) => ownership.hasTrait(outer, 'holdsData'));
   const stuck = blocked.find((run) => stores.some(({ urn }) => urn === run.urn));
-  const whyUndeletable = candidate.whyUndeletable ?? (stuck && phrase('successor_blocked', stuck.address));
+  const lasting = candidate.whyUndeletable?.key === 'leftover' ? undefined : candidate.whyUndeletable;
+  const whyUndeletable = lasting ?? (stuck && phrase('successor_blocked', stuck.address));
   return { ...candidate, isListed: true, whyUndeletable };
 }
 

@@ -63,6 +63,14 @@ test('the leftovers are recorded the first time, and then when they change', asy
   expect((await cloud.run(['log', 'show'])).stdout).toContain('playbook test has 1 leftover in stack prod');
 });
 
+test('a plan without changes offers its apply only while that records a leftover', async () => {
+  const cloud = await withRemovedStep({ prune: false });
+  const offersApply = async () => (await cloud.run(['plan', 'playbook.yaml'])).stdout.includes('--confirm');
+  expect(await offersApply()).toBe(true);
+  await apply(cloud);
+  expect(await offersApply()).toBe(false);
+});
+
 const LEFTOVERS: Readonly<Record<string, () => Promise<Cloud>>> = {
   'left by --no-prune': async () => {
     const cloud = await withRemovedStep();
@@ -102,7 +110,7 @@ describe.each(Object.entries(LEFTOVERS))('a leftover %s', (_, open) => {
 
   test('is held, and the reports name the flag that deletes it', async () => {
     const cloud = await held();
-    const hint = expect.stringMatching(/plan with --prune, or list its URN under unprotect.*infra forget/);
+    const hint = expect.stringMatching(/plan with --prune, or list google:\S+\/old under unprotect.*infra forget/);
     expect(await heldIn(cloud)).toMatchObject([{ code: 'NOT_PRUNED', hint }]);
     expect(await flagIn(cloud)).toEqual([true, true]);
     expect(await apply(cloud, '--prune')).toEqual(DELETED);
@@ -165,16 +173,29 @@ describe('beside another playbook of the stack', () => {
     expect(await apply(cloud)).toEqual(DELETED);
   });
 
-  test('the prune waits until infra.yaml lists that', async () => {
+  test.each([LISTING, 'playbooks: [playbook.yaml, jobs.yaml]\n'])(
+    'the prune waits until infra.yaml has %j',
+    async (listing) => {
+      const cloud = await withSibling();
+      expect(await apply(cloud)).toEqual(OTHERS_GO_ON);
+      expect((await cloud.drift()).stdout).toContain('--prune');
+      const [detail, hint] = ['the playbook jobs may declare it', '[playbook.yaml, <its file>]'].map((text) =>
+        expect.stringContaining(text),
+      );
+      expect(await heldIn(cloud)).toMatchObject([{ detail, hint }]);
+      cloud.writeText('infra.yaml', listing);
+      expect(await apply(cloud)).toEqual(DELETED);
+    },
+  );
+
+  test('a move to another project is a mix-up, although its prunes wait', async () => {
     const cloud = await withSibling();
-    expect(await apply(cloud)).toEqual(OTHERS_GO_ON);
-    expect((await cloud.drift()).stdout).toContain('--prune');
-    const [detail, hint] = ['the playbook jobs may declare it', 'infra.yaml'].map((text) =>
-      expect.stringContaining(text),
+    const moved = ['orders', 'mails'].map((name) =>
+      google(name, 'pubsub.topics.ensure', { name: `projects/acme-dev/topics/${name}` }),
     );
-    expect(await heldIn(cloud)).toMatchObject([{ detail, hint }]);
-    cloud.writeText('infra.yaml', LISTING);
-    expect(await apply(cloud)).toEqual(DELETED);
+    cloud.declare(moved);
+    const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
+    expect([code, failure.diagnostics]).toMatchObject([5, [{ code: 'MIX_UP' }]]);
   });
 
   test('a run that is given both prunes', async () => {

@@ -26,6 +26,13 @@ describe('the leftovers of 0.18.0', () => {
     expect(await carryOut('plan --stack yc')).toMatchObject({ code: 0, writes: deleting('disk', 'service-account') });
   });
 
+  test('are offered the entry that their data needs', async () => {
+    const { run } = await held();
+    const { steps } = (await run('plan --stack yc')).document;
+    const hint = expect.stringContaining('as the end of this plan shows');
+    expect(steps.find(({ urn }: { urn: string }) => urn === DISK).diagnostics).toMatchObject([{ hint }]);
+  });
+
   test('stay after forget', async () => {
     const { carryOut } = await held();
     await carryOut(`forget ${ACCOUNT} ${DISK} --stack yc`);

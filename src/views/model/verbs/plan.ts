@@ -330,6 +330,7 @@ function recordOffer(plan: Plan, options: PlanOptions, isClear: boolean): readon
     named(renamedSteps(plan), 'renamed step'),
     named(reorderedSteps(plan), 'reordered step'),
     named(interruptedSteps(plan), 'interrupted request'),
+    plan.recordsLeftovers ? 'which resources a plain apply must keep' : [],
   ].flat();
   if (records.length === 0 || plan.digest === null) return [];
   const what = escapeText(`${records.join(', and ')}${isClear ? '' : ', with no cloud change'}`);
