@@ -5,9 +5,9 @@ import { guardsByZero, hasZeroForDefault, protectsLess } from './clears.ts';
 import { childNode, type FieldNode, type Stay } from './field-node.ts';
 import { isAbsent, isFreeText } from './scalars.ts';
 
-/** Protection, backups, retention and keys. Pub/Sub's retention of messages is not a data store's. */
+/** Protection, backups, retention, keys and a clean-up's dry run. Pub/Sub's retention of messages is not a data store's. */
 const SAFEGUARD =
-  /protection|backup|pointInTime|(?<!message)retention|versioning|softDelete|timeTravel|destroyTtl|persistenceConfig|kms|cmek|encryption|customerManagedKey/i;
+  /protection|backup|pointInTime|(?<!message)retention|versioning|softDelete|timeTravel|destroyTtl|persistenceConfig|kms|cmek|encryption|customerManagedKey|cleanupPolicyDryRun/i;
 
 export function isSafeguard(path: string): boolean {
   return SAFEGUARD.test(path);

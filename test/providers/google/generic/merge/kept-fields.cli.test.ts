@@ -56,12 +56,26 @@ test.each([
   expect([code, sent, codesIn(step)]).toEqual([0, [], ['FIELD_DROPPED']]);
 });
 
+test('a dry run that is off guards nothing', async () => {
+  const cloud = await openWithKind('repository', { cleanupPolicyDryRun: false });
+  declareKind(cloud, 'repository', {});
+  expect(await apply(cloud)).toMatchObject({ code: 0, sent: [] });
+});
+
 describe.each([
   {
     title: 'a safeguard',
     kind: 'bucket',
     fields: { versioning: { enabled: true } },
     path: 'versioning',
+    before: {},
+    clearing: [],
+  },
+  {
+    title: "the dry run of a repository's clean-up",
+    kind: 'repository',
+    fields: { cleanupPolicyDryRun: true },
+    path: 'cleanupPolicyDryRun',
     before: {},
     clearing: [],
   },

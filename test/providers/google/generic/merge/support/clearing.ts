@@ -42,6 +42,15 @@ export const KINDS = {
     'zones/us-east1-b',
   ),
   bucket: kind('storage.buckets', { name: 'acme-files', project: 'acme-logs' }, '/storage/v1/b/*'),
+  repository: kind(
+    'artifactregistry.repositories',
+    {
+      name: `${PROJECT}/locations/us-east1/repositories/images`,
+      format: 'DOCKER',
+      cleanupPolicies: { old: { id: 'old', action: 'DELETE', condition: { olderThan: '86400s' } } },
+    },
+    '/v1/*',
+  ),
   cluster: kind('container.clusters', cluster, '/v1/*'),
   pool: kind(
     'container.clusters.nodePools',
