@@ -203,7 +203,12 @@ export class ProtectionRules {
     const key = ownership.keyOf(owned.urn);
     const candidate = this.#candidates.get(key);
     const passesLoose = candidate !== undefined && (way === 'rollback' || candidate.isOfNoetl);
-    return protectionOf(ownership, owned, { live: live?.get(key), step, passesLoose });
+    return protectionOf(ownership, owned, {
+      live: live?.get(key),
+      step,
+      passesLoose,
+      isOnlyCopy: candidate?.isOnlyCopy,
+    });
   }
 
   #entriesOf(key: ResourceKey): readonly Owned[] {

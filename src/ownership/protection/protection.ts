@@ -9,8 +9,9 @@
 // protection-rules.ts extends a level to the resource's contents and containers.
 
 import type { Owned } from '../../core/log/fold.ts';
-import type { Json } from '../../core/values/value.ts';
+import { type Json, objectOf } from '../../core/values/value.ts';
 import type { Ownership } from '../identity/resource-index.ts';
+import { enclosing } from '../uses/containment.ts';
 import type { Way } from './deletion-waivers.ts';
 
 export interface Protection {
@@ -67,12 +68,29 @@ interface Known {
   readonly step?: { readonly protect: boolean | null } | undefined;
   /** The deletion is one that a loose protection does not stop: see the trait `hasLooseProtection`. */
   readonly passesLoose?: boolean | undefined;
+  readonly isOnlyCopy?: boolean | undefined;
+}
+
+/**
+ * Returns a test for whether the prune of one of the `undeclared` resources would destroy a generated value while its
+ * secret stays. That prune alone needs consent: a rotation or a destroy is meant to end the value, and a secret that is
+ * undeclared too, or has `protect: false`, decides for its versions.
+ */
+export function onlyCopiesAmong(ownership: Ownership, undeclared: readonly Owned[]): (owned: Owned) => boolean {
+  const decides = (secret: Owned) => undeclared.includes(secret) || appliedProtect(ownership, secret.urn) === false;
+  return (owned) => {
+    const state = ownership
+      .catalogueOf(owned.urn)
+      ?.deletion.dataStateOf(owned.resourceType, objectOf(owned.lastDesired));
+    return state?.isGenerated === true && !enclosing(ownership, owned).some(decides);
+  };
 }
 
 export function protectionOf(ownership: Ownership, resource: Resource, known: Known = {}): Protection {
-  const { live, step, passesLoose } = known;
+  const { live, step, passesLoose, isOnlyCopy = false } = known;
   const isExempt = passesLoose === true && ownership.hasTrait(resource, 'hasLooseProtection');
-  const isWorthKeeping = ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
+  const isWorthKeeping =
+    isOnlyCopy || ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
   return {
     guard: ownership.guardOf(resource, live),
     applied: appliedProtect(ownership, resource.urn),

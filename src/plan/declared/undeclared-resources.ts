@@ -8,7 +8,7 @@ import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { isNameOf, isSelected, stepNameOf } from '../../ownership/identity/target-selection.ts';
 import { managersOf } from '../../ownership/managed-by-other-resource.ts';
 import { byUrn } from '../../ownership/orphans.ts';
-import { isProtected, protectionOf } from '../../ownership/protection/protection.ts';
+import { isProtected, onlyCopiesAmong, protectionOf } from '../../ownership/protection/protection.ts';
 import type { VerbOptions } from '../engine-ports.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import { declaredByListedStacks, type PruningRun } from './in-other-stacks.ts';
@@ -69,10 +69,12 @@ export async function findUndeclared(
     ownership,
     selected.map((owned) => ({ owned })),
   );
+  const isOnlyCopy = onlyCopiesAmong(ownership, all);
   const entries = selected
     .filter((owned) => !unlisted.has(owned))
     .map((owned): UndeclaredEntry => {
       const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
+      const known = { passesLoose: isOfNoetl(playbooks, owned), isOnlyCopy: isOnlyCopy(owned) };
       const entry = {
         urn,
         stack,
@@ -80,7 +82,7 @@ export async function findUndeclared(
         step,
         playbook,
         last_desired,
-        protected: isProtected(protectionOf(ownership, owned, { passesLoose: isOfNoetl(playbooks, owned) })),
+        protected: isProtected(protectionOf(ownership, owned, known)),
         ...(wasTakenOver(owned) && { adopted: true as const }),
       };
       const managed_by = managers.get(owned);

@@ -84,13 +84,14 @@ function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readon
 
 /** Whether the plan may offer an entry of `unprotect` for the candidate. */
 function mayBeListed(context: Planning, { way, ownership, live }: Deletion, candidate: Candidate): boolean {
-  const { owned, step, isListed, isForeign, isOfNoetl: passesLoose } = candidate;
+  const { owned, step, isListed, isForeign, isOfNoetl: passesLoose, isOnlyCopy } = candidate;
   // A destroy from the log reads no playbook.
   if (isListed || isForeign || context.prepared.playbook.isFromLog) return false;
   // A mistyped name must not be one pasted block away from the loss of a database.
   const mayBeTypo = step === undefined && mayBeRenamed(context, owned);
   if (mayBeTypo && ownership.hasTrait(owned, 'isDatabaseOrSecret')) return false;
-  const protection = protectionOf(ownership, owned, { live: live?.get(ownership.keyOf(owned.urn)), step, passesLoose });
+  const known = { live: live?.get(ownership.keyOf(owned.urn)), step, passesLoose, isOnlyCopy };
+  const protection = protectionOf(ownership, owned, known);
   return (isProtected(protection) || candidate.guardedParent !== undefined) && takesWord(protection, way, 'unprotect');
 }
 

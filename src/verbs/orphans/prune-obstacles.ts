@@ -4,7 +4,7 @@ import { isOfNoetl, type Playbook, playbooksIn } from '../../core/steps/step.ts'
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { staysEnabled } from '../../ownership/protection/enabled-apis.ts';
 import { neededByOpenEdits } from '../../ownership/protection/needed-by-open-edits.ts';
-import { isProtected, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
+import { isProtected, onlyCopiesAmong, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
 import { UseGraph } from '../../ownership/uses/use-graph.ts';
 import { Declarations } from '../../plan/declared/in-playbook.ts';
 
@@ -14,9 +14,13 @@ export function pruneObstacles(ownership: Ownership, playbooks: readonly Playboo
   const parts = playbooks.flatMap(playbooksIn);
   const declarations = new Declarations(ownership, {}).add(parts, new Map());
   const listed = new Set(parts.flatMap(({ unprotect = [] }) => unprotect.map(({ urn }) => ownership.keyOf(urn))));
+  const isOnlyCopy = onlyCopiesAmong(ownership, orphans);
   return (orphan: Owned): readonly PruneObstacle[] => {
     const candidate = { owned: orphan, isOfNoetl: isOfNoetl(playbooks, orphan) };
-    const protection = protectionOf(ownership, orphan, { passesLoose: candidate.isOfNoetl });
+    const protection = protectionOf(ownership, orphan, {
+      passesLoose: candidate.isOfNoetl,
+      isOnlyCopy: isOnlyCopy(orphan),
+    });
     const hasConsent = listed.has(ownership.keyOf(orphan.urn)) && takesWord(protection, 'prune', 'unprotect');
     const obstacles: PruneObstacle[] = [];
     if (declarations.skippedAuthorsOf(orphan).length > 0) obstacles.push('skipped');

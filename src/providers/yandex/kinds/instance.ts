@@ -301,6 +301,7 @@ export const instance = defineKind({
   },
   traits: {
     takesOthersAlong: true,
+    hasLooseProtection: true,
     emptiedOnTheWay: ADDRESS_FIELDS,
     restrictedFields: ['metadata'],
     passesDataOn: ({ actual, resource }, desired) =>

@@ -143,7 +143,8 @@ test('a plan names the keys that go and the entries that stay, and a later step 
   expect(pruning).toMatch(/ENTRY_STAYS.*keeps authorized_key/s);
   expect(pruning).not.toMatch(/is_stored|older:/);
   await cloud.applied('--prune');
-  declareServices(cloud, { ...BASE, later: version('authorized_key') });
+  const [kind, input] = version('authorized_key');
+  declareServices(cloud, { ...BASE, later: [kind, input, { protect: false }] });
   expect(await planned(cloud, 'later')).toBe('create');
   await settled(cloud);
   declareServices(cloud, BASE);

@@ -22,7 +22,7 @@ const ADD = 'lockbox secret add-version';
 const entry = (key: string, ...after: string[]) =>
   ['lockbox.version', { lockbox_dependency: 'secret', key, generate: {} }, { depends_on: after }] as const;
 const STEPS: Steps = {
-  secret: ['lockbox.secret', { name: 'app' }],
+  secret: ['lockbox.secret', { name: 'app' }, { protect: false }],
   v1: entry('one'),
   v2: entry('two', 'v1'),
   v3: entry('three', 'v2'),
@@ -85,7 +85,7 @@ test('an entry that two steps have written stays in the current version', async 
   const renamed = { ...only(STEPS, 'secret'), renamed: entry('one') };
   const cloud = await withFirst();
   declareServices(cloud, renamed);
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   declareServices(cloud, FIRST);
   expect(Object.values(await changes(cloud, '--prune'))).toEqual(['blocked']);
   expectExit(await prune(cloud, renamed), 0);

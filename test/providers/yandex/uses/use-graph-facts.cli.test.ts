@@ -136,7 +136,7 @@ describe("a secret's version", () => {
   const role = 'lockbox.payloadViewer';
   const BASE: Steps = {
     account: ['iam.service_account', { name: 'app' }],
-    secret: ['lockbox.secret', { name: 'app' }],
+    secret: ['lockbox.secret', { name: 'app' }, { protect: false }],
     reader: ['iam.grant', { role, service_account_dependency: 'account', lockbox_dependency: 'secret' }],
   };
   const ofStep = (name: string) => `{{ steps.${name}.resource.version_id }}`;

@@ -38,6 +38,12 @@ function keepsNames(group: JsonObject): boolean {
   return valueAt(group, 'updatePolicy.replacementMethod') === 'RECREATE' || group['statefulPolicy'] != null;
 }
 
+/** The group's fields name no disk, so each link is empty. */
+function autoDeletedDisks(group: JsonObject): readonly string[] {
+  const disks = Object.values(objectOf(valueAt(group, 'statefulPolicy.preservedState.disks')));
+  return disks.filter((disk) => objectOf(disk)['autoDelete'] === 'ON_PERMANENT_INSTANCE_DELETION').map(() => '');
+}
+
 const manager = refine('compute.instanceGroupManagers', {
   summary: 'size {targetSize}',
   coversMethods: { resize: 'targetSize', setInstanceTemplate: 'instanceTemplate', setTargetPools: 'targetPools' },
@@ -66,7 +72,10 @@ const manager = refine('compute.instanceGroupManagers', {
   health: { waiting: unfinishedRollout },
   traits: { rolledOutFields: ROLLED_OUT },
   dangers: { targetSize: stopsAt(0) },
-  deletion: { refused: { users: usersAmong(['autoscalers', 'backendServices']) } },
+  deletion: {
+    refused: { users: usersAmong(['autoscalers', 'backendServices']) },
+    takesAlong: { words: 'the data on its stateful disks with autoDelete', linksIn: autoDeletedDisks },
+  },
   replacement: { contents: [] },
   fields: {
     'instanceLifecyclePolicy instanceFlexibilityPolicy **.resourcePolicies standbyPolicy': { absent: ZERO },
