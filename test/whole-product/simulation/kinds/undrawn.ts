@@ -1,7 +1,7 @@
 // The kinds that are known in depth, and that simulated runs don't draw. Tests over all kinds still play each.
 import { versionOf } from './google-access.ts';
 import { networkOf } from './google-compute.ts';
-import { google, LOCATION, named, nothing, ORGANIZATION, PROJECT, PROJECT_ID, REGION } from './google-kind.ts';
+import { google, LOCATION, named, nothing, ORGANIZATION, PROJECT, PROJECT_ID, REGION, ZONE } from './google-kind.ts';
 import type { Kind, Names } from './kind.ts';
 
 const REGIONAL = `${PROJECT}/regions/${REGION}`;
@@ -97,6 +97,33 @@ export const UNDRAWN: readonly Kind[] = [
     }),
     { needs: ['capool'] },
   ),
+  named(
+    'agents',
+    'osconfig.osPolicyAssignments',
+    `${PROJECT}/locations/${ZONE}`,
+    () => ({
+      instanceFilter: { all: true },
+      osPolicies: [
+        {
+          id: 'agent',
+          mode: 'ENFORCEMENT',
+          resourceGroups: [
+            { resources: [{ id: 'agent', pkg: { desiredState: 'INSTALLED', apt: { name: 'agent' } } }] },
+          ],
+        },
+      ],
+      rollout: { disruptionBudget: { fixed: 1 }, minWaitDuration: '60s' },
+    }),
+    {},
+  ),
+  named(
+    'shards',
+    'redis.clusters',
+    LOCATION,
+    (names) => ({ shardCount: 3, pscConfigs: [{ network: networkOf(names) }] }),
+    { needs: ['network'] },
+  ),
+  named('single', 'run.instances', LOCATION, () => ({ containers: [{ image: 'shop/app:1' }] }), {}),
   // Each has one rule: the field that tells it from its siblings.
   google('binding', 'accesscontextmanager.gcpUserAccessBindings', () => ({ parent: ORGANIZATION, groupKey: '01a' })),
   google(
