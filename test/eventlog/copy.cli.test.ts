@@ -17,7 +17,7 @@ test('log copy moves a log to a bucket and back, byte for byte, and only onto it
   expect(await laptop.run('log', 'copy', 'edited', LOG)).toMatchObject(ended(5, 'CHAIN_BROKEN'));
   writeFileSync(join(laptop.cwd, 'start'), read(LOCAL).split('\n', 2).join('\n'));
   expect((await laptop.run('log', 'copy', 'start', LOG)).json).toMatchObject({ copied: 2, diagnostics: [] });
-  expect((await laptop.run('log', 'copy', LOCAL, LOG)).json).toMatchObject({ rows: 6, copied: 4 });
+  expect((await laptop.run('log', 'copy', LOCAL, LOG)).json).toMatchObject({ rows: 7, copied: 5 });
   expect((await laptop.run('log', 'copy', LOG, 'backup')).code).toBe(0);
   expect(read('backup')).toBe(read(LOCAL));
   writeFileSync(join(laptop.cwd, 'infra.yaml'), `eventlog: ${LOG}`);

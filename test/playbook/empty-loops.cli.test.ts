@@ -11,9 +11,9 @@ it('an authoritative step whose loop is empty is named by plan and drift, and it
     ...input,
     member: '{{ iter.one }}',
   });
-  await planSteps(cloud, [{ ...editors, loop: { in: [], iterator: 'one' } }]);
-  for (const verb of ['plan', 'drift']) {
-    const { stdout, stderr } = await cloud.run([verb, 'playbook.yaml']);
+  await planSteps(cloud, [{ ...editors, loop: { in: [], iterator: 'one' } }], '--no-prune');
+  for (const words of [['plan', '--no-prune'], ['drift']]) {
+    const { stdout, stderr } = await cloud.run([...words, 'playbook.yaml']);
     expect(stdout + stderr).toContain('COVERS_NOTHING');
     expect(stdout + stderr).not.toMatch(/Nothing to do|AUTH_REQUIRED/);
   }

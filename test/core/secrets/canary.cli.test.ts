@@ -124,7 +124,7 @@ it('hides a dropped secret, also after later facts', async () => {
   write([service({}, { workingDir: '{{ env.DB_PASSWORD }}' })]);
   await applyWatched();
   write([service({}, { image: 'shop/app:2' })]);
-  await applyWatched();
+  await applyWatched('--no-prune');
   expect((await run('plan', 'playbook.yaml')).text).toContain('workingDir');
   await run('drift', 'playbook.yaml', '--format', 'json');
   await applyWatched('--prune');

@@ -86,7 +86,7 @@ async function leaksOfReports({ run, leaks }: Watched) {
 /** Another tool applies the step, with a log of its own. */
 async function byOthers({ cloud }: Watched, step: ReturnType<typeof google>) {
   cloud.write({ steps: [step], defaults: { stack: 'theirs', poll: { interval_ms: 1 } } });
-  const theirs = ['--eventlog', 'theirs.jsonl'];
+  const theirs = ['--eventlog', 'theirs.jsonl', '--no-prune'];
   expectExit(await cloud.apply((await cloud.plan(...theirs)).plan.digest, ...theirs), 0);
 }
 

@@ -145,15 +145,19 @@ it('a rotated value is sent, and no report has the old one', async () => {
 });
 
 it("no report has a secret variable's value from a step that has left the playbook", async () => {
-  const { plan, leaksOf } = await openLogged([NETWORK, ...stepsWith('').filter(({ step }) => step === 'bucket')]);
-  expect(await leaksOf(WITH_PLAYBOOK)).toEqual([]);
+  const { plan, run, leaksOf } = await openLogged([NETWORK, ...stepsWith('').filter(({ step }) => step === 'bucket')]);
+  const refusal = await run('plan', 'playbook.yaml', '-v');
+  expect(refusal.text).toContain('MIX_UP');
+  expect(refusal.text).not.toMatch(SHOWN);
+  const lines = WITH_PLAYBOOK.map((line) => (/^plan (?!.*--prune)/.test(line) ? `${line} --no-prune` : line));
+  expect(await leaksOf(lines)).toEqual([]);
   const { digest } = await plan('--prune');
   expect(await leaksOf([`apply playbook.yaml --prune --confirm ${digest} -v --out json=applied.json`])).toEqual([]);
 });
 
 it('the warning offers public_env only for a variable', async () => {
   const { plan } = await openLogged([service({ UPSTREAM: `{{ '${OLD_VALUE}' | secret }}` })]);
-  expect(warningsIn(await plan())['web']).toMatchObject({
+  expect(warningsIn(await plan('--no-prune'))['web']).toMatchObject({
     detail: expect.stringContaining('env[UPSTREAM].value'),
     hint: expect.not.stringContaining('public_env'),
   });
@@ -180,5 +184,5 @@ it("a literal that contains a secret variable's value stays in its step's review
 it('an argument that moves aside for a new secret is no warning', async () => {
   const args = ['serve', '{{ env.DB_PASSWORD }}', '--peer', OLD_VALUE, `--hook=${OLD_VALUE}`];
   const { plan } = await openLogged([service({ UPSTREAM: OLD_VALUE }, { args })]);
-  expect(warningsIn(await plan())).toEqual({});
+  expect(warningsIn(await plan('--no-prune'))).toEqual({});
 });

@@ -35,7 +35,8 @@ test.each([
   { status: 403, nth: 1, code: 4, writes: [] },
   { status: 503, nth: 1, code: 6, writes: [] },
   { status: 403, nth: 2, code: 4, writes: [] },
-  { status: 403, nth: 3, code: 7, writes: ['one'] },
+  { status: 403, nth: 3, code: 4, writes: [] },
+  { status: 403, nth: 4, code: 7, writes: ['one'] },
 ])('HTTP $status from segment $nth on exits with $code', async ({ status, nth, code, writes }) => {
   const { cloud, store, fresh } = await team();
   store.addFault({ method: 'POST', path: 'jsonl', nth, times: 1000, action: { kind: 'respond', status } });
@@ -106,7 +107,7 @@ test('a shared plan is applied with the modules of another checkout', async () =
 
 test('a report does not blame the cloud for an outcome that the store refused', async () => {
   const { store, fresh } = await team();
-  store.addFault({ method: 'POST', path: 'jsonl', nth: 3, times: 1000, action: { kind: 'respond', status: 403 } });
+  store.addFault({ method: 'POST', path: 'jsonl', nth: 4, times: 1000, action: { kind: 'respond', status: 403 } });
   const runner = fresh();
   await runner.apply('--out', 'human=report');
   expect(readFileSync(join(runner.cwd, 'report'), 'utf8')).toContain('uncertain: sent, but not recorded');

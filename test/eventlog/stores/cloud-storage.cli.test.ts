@@ -15,7 +15,7 @@ test.each<FaultAction>([
   store.addFault({ method: 'POST', path: 'jsonl', nth: 1, times: 3, action });
   store.addFault({ path: 'alt=media', nth: 1, action: { kind: 'reset' } });
   expect((await fresh().apply()).code).toBe(0);
-  expect((await fresh().run('log', 'verify')).json).toMatchObject({ ok: true, rows: 8 });
+  expect((await fresh().run('log', 'verify')).json).toMatchObject({ ok: true, rows: 9 });
 });
 
 test('a 403 for a name that exists is a lost race: the writer may create, but not replace', async () => {

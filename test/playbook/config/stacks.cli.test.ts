@@ -138,7 +138,12 @@ test('the library needs only the stack', async () => {
   expect(applied.summary).toMatchObject({ changed: 3 });
   expect((await infra.output({ stack })).outputs).toEqual({});
   await infra.destroy({ stack, confirm: (await infra.destroy({ stack })).digest ?? '' });
-  expect((await infra.drift({ stack })).resources.map(({ drift }) => drift)).toEqual(Array(3).fill('not_managed'));
+  // The API stays enabled.
+  expect((await infra.drift({ stack })).resources).toMatchObject([
+    { drift: 'not_managed' },
+    { drift: 'not_managed' },
+    { drift: 'untracked', urn: expect.stringContaining(':serviceusage:') },
+  ]);
   await infra.close();
 });
 

@@ -22,7 +22,7 @@ function open(spec: object, given: unknown, seen = AS_JSON): Promise<Cloud> {
 async function openWithRead(spec: object, given: unknown, seen = AS_JSON): Promise<Cloud> {
   const cloud = await open(spec, given, seen);
   await cloud.applied('--target', 'flags');
-  writeCaller(cloud, [READ, use('part', { given })]);
+  writeCaller(cloud, [READ, use('part', { given })], { defaults: { prune: false } });
   return cloud;
 }
 

@@ -51,7 +51,7 @@ it.each([
   expect(stepAt((await cloud.converge()).report, 'last/dead').depends_on).toEqual(addresses);
   expect(await having('replace', '--replace', word)).toEqual(addresses);
   writeCaller(cloud, [use('last')]);
-  const { undeclared } = JSON.parse((await cloud.plan('--target', word)).stdout);
+  const { undeclared } = JSON.parse((await cloud.plan('--target', word, '--no-prune')).stdout);
   expect(undeclared.map(({ step }: { step: string }) => step).sort()).toEqual(addresses);
 });
 

@@ -137,7 +137,7 @@ test('a grant takes the name of an account that a step only reads', async () => 
     'step: found, action: google.iam.serviceAccounts.describe, input: { name: shop-app }',
     ensure('may', 'iam.bindings', grant),
   ]);
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect(stepAt((await cloud.plan()).plan, 'may')).toMatchObject({
     change: 'none',
     urn: expect.stringContaining('//iam.googleapis.com/projects/acme-shop/'),

@@ -46,8 +46,8 @@ const STEPS: Steps = {
   ],
 };
 
-/** Once its `acl` is removed, that edit is open. */
-const site = (acl?: string): Steps => ({ site: ['storage.bucket', { name: 'acme-site', acl }] });
+/** Once its `versioning` is removed, that edit is open. */
+const site = (versioning?: string): Steps => ({ site: ['storage.bucket', { name: 'acme-site', versioning }] });
 
 const OUTPUTS = {
   json: '{{ steps.password.value | tojson }}',
@@ -70,11 +70,11 @@ async function openWithCanaries(): Promise<YcCloud> {
     };
     services['iam service-account'] = { [OTHERS_ACCOUNT]: { id: OTHERS_ACCOUNT, folderId: FOLDER, row, parts: {} } };
   });
-  for (const [acl, code] of [
-    ['public-read-write', 0],
+  for (const [versioning, code] of [
+    ['enabled', 0],
     [undefined, 2],
   ] as const) {
-    declareServices(cloud, { ...STEPS, ...site(acl) }, { outputs: OUTPUTS });
+    declareServices(cloud, { ...STEPS, ...site(versioning) }, { outputs: OUTPUTS });
     expectExit(await cloud.run(['apply', ...BOOK, '--confirm', await digestOf(cloud, 'apply', BOOK, ENV)], ENV), code);
   }
   cloud.fake.change(({ services }) => {
