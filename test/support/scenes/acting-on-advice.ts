@@ -112,7 +112,10 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
   ],
   // The scene does that in the cloud.
   [/^(?:(?!ignore).)*To revoke a grant/s, () => {}],
-  [/declare the old grant in its place, and apply with --prune/, putBack],
+  [
+    /declare the old grant in its place, and apply\./,
+    (person) => Object.assign(person, { steps: person.applied, flags: [] }),
+  ],
   [
     /Apply this plan, and then the next one/,
     async (person, advice) => {

@@ -101,14 +101,16 @@ async function watchDev(person: Person, followed: readonly Advice[]): Promise<()
 }
 
 async function stateOfDev(person: Person) {
-  const planOf = async (verb: string) => {
-    const screen = await person.look([verb, '--stack', 'dev']);
+  const planOf = async (verb: string, ...flags: string[]) => {
+    const screen = await person.look([verb, '--stack', 'dev', ...flags]);
     expect(screen.stdout, `dev's ${verb} fails: ${screen.stderr}`).not.toBe('');
     return screen.steps
       .filter(({ change }) => change !== 'skipped')
       .map(({ address, urn, change, held, record, desired }) => ({ address, urn, change, held, record, desired }));
   };
-  return { plan: await planOf('plan'), destroy: await planOf('destroy'), owned: await claimsOf(person, 'dev') };
+  // Many scenes empty the small playbook that dev reads too, and a refusal as a mix-up would show no steps.
+  const plan = await planOf('plan', '--prune');
+  return { plan, destroy: await planOf('destroy'), owned: await claimsOf(person, 'dev') };
 }
 
 async function claimsOf({ cloud, defaults }: Person, stack: string): Promise<readonly Owned[]> {

@@ -229,10 +229,7 @@ describe('a clear by --prune that a kill kept from being sent', () => {
     sent: '',
   };
 
-  test.each([
-    ['as it was', 1],
-    ['edited', 2],
-  ])('leaves the field dropped, if the step is applied %s', async (_, version) => {
+  async function killedBeforeClear(scene: Scene): Promise<Workplace> {
     const place = closeAfterwards(new Workplace({ hasProject: true, isInstant: true }));
     writeVersion(place, scene, 0);
     await apply(place);
@@ -245,9 +242,27 @@ describe('a clear by --prune that a kill kept from being sent', () => {
     expect(moments).toHaveLength(1);
     for (const moment of moments) place.returnTo(moment);
     place.wait(LONG_MS);
-    writeVersion(place, scene, version);
-    await apply(place);
-    expect(stepAt(await plan(place), 'it').dropped).toMatchObject([{ path: 'enabled' }]);
+    return place;
+  }
+
+  describe.each([
+    ['as it was', 1],
+    ['edited', 2],
+  ])('if the step is applied %s', (_, version) => {
+    test('leaves the field dropped under prune: false', async () => {
+      const keeping = { ...scene, defaults: { ...GOOGLE, prune: false } };
+      const place = await killedBeforeClear(keeping);
+      writeVersion(place, keeping, version);
+      await apply(place);
+      expect(stepAt(await plan(place), 'it').dropped).toMatchObject([{ path: 'enabled' }]);
+    });
+
+    test('is sent by default', async () => {
+      const place = await killedBeforeClear(scene);
+      writeVersion(place, scene, version);
+      expect(await apply(place)).toEqual([expect.stringContaining('"enabled":true')]);
+      expect(stepAt(await plan(place), 'it')).toMatchObject({ change: 'none', dropped: [] });
+    });
   });
 });
 
@@ -305,12 +320,13 @@ describe.each([
     return place;
   }
 
-  test.each(['at once', 'after recover'])('is named when it is removed %s', async (when) => {
+  test.each(['at once', 'after recover'])('is cleared or open when it is removed %s', async (when) => {
     const place = await killedAndEdited(when);
     writeVersion(place, scene, 0);
-    const isOpenEdit = defaults === GOOGLE && values[0] === undefined && when === 'at once';
-    const words = isOpenEdit ? `: The cloud still has "${values[1]}"` : '(: The line)? left the playbook';
-    expect((await plan(place)).printed).toMatch(new RegExp(field + words));
+    const isOpenEdit = values[0] === undefined && when === 'at once';
+    const [shown, empty] = defaults === GOOGLE ? [`"${values[1]}"`, '(removed)'] : [values[1], '""'];
+    const words = isOpenEdit ? `The cloud still has ${shown}` : `${shown} → ${empty}`;
+    expect((await plan(place)).printed).toContain(`${field}: ${words}`);
   });
 
   test('is no drift after recover, and the edit by hand is', async () => {

@@ -194,6 +194,13 @@ async function attach({ cloud }: Person<Cloud>): Promise<void> {
   });
 }
 
+/** Does the move while both resources exist. That leaves the old one as a leftover, which only `--prune` deletes. */
+const besideSuccessor = (move: (person: Person<Cloud>) => unknown) => async (person: Person<Cloud>) => {
+  await person.deploy(person.steps, '--no-prune');
+  await move(person);
+  person.flags.push('--prune');
+};
+
 const withLogin = (input: string) => ({
   login: secret,
   app: { use: 'infra/run-service', with: { image: 'acme/app', [input]: { DB_PASSWORD: 'login' } } },
@@ -424,7 +431,12 @@ const scenes: Record<string, Scene<Cloud>> = {
   },
   'an immutable field of a network with a subnet': {
     provoke: edited(
-      { it: net, subnet: { ...subnet, input: { ...subnet.input, network: '{{ steps.it.resource.selfLink }}' } } },
+      {
+        // Without other steps, two new names would be a mix-up.
+        ...topics,
+        it: net,
+        subnet: { ...subnet, input: { ...subnet.input, network: '{{ steps.it.resource.selfLink }}' } },
+      },
       { description: 'Shop' },
     ),
     says: 'needed by subnet',
@@ -641,16 +653,13 @@ const scenes: Record<string, Scene<Cloud>> = {
   'an immutable field of a resource with unmanaged contents': {
     provoke: edited(dataset, { location: 'US' }, unmanaged('table')),
     says: 'orders. Give the new resource another name, and move the contents to it. Until then',
-    byHand: (person) =>
-      person
-        .deploy(person.steps, '--no-prune')
-        .then(() => byHand('bigquery', 'DELETE', `/bigquery/v2/${PROJECT}/datasets/sales/tables/orders`)(person)),
+    byHand: besideSuccessor(byHand('bigquery', 'DELETE', `/bigquery/v2/${PROJECT}/datasets/sales/tables/orders`)),
     deletes,
   },
   'an immutable field of a resource with an unmanaged user': {
     provoke: edited(disk, { physicalBlockSizeBytes: 16384 }, attach),
     says: 'move the users',
-    byHand: (person) => person.deploy(person.steps, '--no-prune').then(() => person.cloud.emulator.clearFaults()),
+    byHand: besideSuccessor(({ cloud }) => cloud.emulator.clearFaults()),
     deletes,
   },
   ...onBothClouds([address, tier], [bucket, { location: 'US' }], {}),

@@ -39,6 +39,10 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
     fits: /^stays: \/\/compute\/\S+: (logConfig\.enable|cdnPolicy\.negativeCaching) = false$/,
     reason: 'It is off, as it is in a resource that never had it.',
   },
+  "a cluster's closed DNS endpoint": {
+    fits: /^stays: \/\/container\/\S+: controlPlaneEndpointsConfig\.dnsEndpointConfig\.allowExternalTraffic = false$/,
+    reason: 'Only `false` closes it in an update. It is closed in a cluster that never had the switch, too.',
+  },
   "a small tier's edition": {
     fits: /^a false alarm: settings\.edition: /,
     edit: / settings\.edition: dropped$/,
