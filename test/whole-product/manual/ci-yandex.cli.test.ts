@@ -210,8 +210,8 @@ test('clones of the Compose and YDB recipes are planned, applied, edited, watche
     await run(`--confirm ${JSON.parse((await run('--format json')).stdout).digest}`);
   };
   await destroy('dev');
-  expect(census(cloud)).toMatchObject({ instance: 1, disk: 3, 'ydb database': 2 });
-  edit(cwd, 'yc-compose.yaml', 'protect: true', 'protect: false');
+  expect(census(cloud)).toMatchObject({ instance: 1, disk: 4, 'ydb database': 2 });
+  edit(cwd, 'yc-compose.yaml', /disk\.ensure\n/g, 'disk.ensure\n    protect: false\n');
   edit(cwd, 'yc-orders.yaml', '- step: database\n', '- step: database\n    protect: false\n');
   await merge();
   await destroy('dev');

@@ -54,8 +54,10 @@ test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, 
   await folder.apply();
   await expectPricesToAgree(folder, first);
   await folder.destroy();
-  const { summary } = JSON.parse((await folder.run('plan', '--format', 'json')).stdout);
-  expect(summary.create + summary.blocked).toBe(first.steps.length);
+  const { steps }: PlanDocument = JSON.parse((await folder.run('plan', '--format', 'json')).stdout);
+  expect(steps).toHaveLength(first.steps.length);
+  const standing = steps.filter(({ change }) => change !== 'create' && change !== 'blocked');
+  expect(standing.filter(({ urn }) => !urn?.startsWith('google:serviceusage:service:'))).toEqual([]);
 });
 
 test.each(RECIPES)('$page: $task: works in a new account, after one apply', SLOW, async ({ text, files }) => {

@@ -37,7 +37,8 @@ test('a stack that is planned alone reads the published outputs, until newer one
   const { run, carryOut } = await openLeft('0.6.0/joined');
   const planApp = () => run('plan --stack app --detailed-exitcode');
   expect((await planApp()).code).toBe(0);
-  expect((await carryOut('plan --stack net')).code).toBe(0);
+  const { code, document } = await carryOut('plan --stack net');
+  expect([code, changesOf(document)]).toEqual([2, ['events: create', expect.stringMatching(/topics\/events: held$/)]]);
   expect(await planApp()).toMatchObject({ code: 2, document: { summary: { update: 1 } } });
 });
 

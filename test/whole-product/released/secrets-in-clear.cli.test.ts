@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
 import { FIRST_PREV } from '../../../src/eventlog/rows/hash-chain.ts';
-import { GOOGLE_STATE, type Left, LOG, openLeft, YC_STATE } from './left-folder.ts';
+import { changesOf, GOOGLE_STATE, type Left, LOG, openLeft, YC_STATE } from './left-folder.ts';
 
 const DSN = 'app:canary-of-dsn@tcp(db:3306)/shop';
 const REPORTS = [
@@ -15,7 +15,7 @@ const REPORTS = [
 const CONFIG = '.config/infra/config.yaml';
 const withoutPublicEnv = (text: string) => JSON.stringify({ ...JSON.parse(text), public_env: [] });
 
-/** `yc` takes no secret, so the container's step has to go. */
+/** `yc` takes no secret, so the container's step has to go. That leaves a leftover. */
 const withoutContainer = (playbook: string) => playbook.slice(0, playbook.indexOf('  - step: container'));
 
 /** Gives the edited rows of a log the hashes that their release would have written. */
@@ -47,7 +47,8 @@ async function expectQuietUpgrade(left: Left): Promise<string> {
   await expectNoOldValue(left);
   const logged = left.read(LOG).length;
   const applied = await left.carryOut('plan --stack env');
-  expect([applied.code, applied.writes], JSON.stringify(applied.document.diagnostics)).toEqual([0, []]);
+  expect([applied.code, applied.writes], JSON.stringify(applied.document.diagnostics)).toEqual([2, []]);
+  expect(changesOf(applied.document)).toEqual([expect.stringMatching(/^yandex:.*container.*: held$/)]);
   expect(left.read(LOG).slice(logged)).not.toContain('canary-of');
   expect(await warnings()).toEqual([]);
   await expectNoOldValue(left);

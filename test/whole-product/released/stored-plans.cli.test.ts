@@ -24,25 +24,45 @@ async function expectRefused({ confirm }: Left, line: string, digest: string): P
   return `${detail} ${hint}`;
 }
 
-async function expectSettled({ run }: Left, line: string): Promise<void> {
+async function expectSettled({ run }: Left, line: string, held: readonly string[] = []): Promise<void> {
   const { code, document } = await run(`${line} --detailed-exitcode`);
-  expect([code, changesOf(document)]).toEqual([0, []]);
+  expect([code, changesOf(document)]).toEqual([held.length > 0 ? 2 : 0, held]);
   expect((await run('log verify')).code).toBe(0);
 }
+
+/** By fixture and line: the leftovers that the release passed over, and the disks that it would have deleted. */
+const NEWLY_HELD: Readonly<Record<string, readonly string[]>> = {
+  '0.6.0/joined plan --all': ['google:pubsub:topics:projects/acme-web/topics/events'],
+  '0.11.0/zoned destroy --stack yc': ['disk'],
+  '0.14.0/newer destroy --stack yc': ['boot'],
+  '0.18.0/kept plan --stack app --set team=media': [
+    'google:pubsub:topics:projects/acme-app/topics/retired',
+    'google:storage:buckets:b/acme-app-retired',
+  ],
+  '0.18.0/kept plan --stack yc --set gib=30': [
+    'yandex:compute:disk:b1gexamplefolder0001/acme/yc/retired-disk',
+    'yandex:iam:service_account:b1gexamplefolder0001/acme/yc/retired-account',
+  ],
+};
 
 test.each(inState('pending'))('$fixture: a new `$line` does what was reviewed', async ({ fixture, digest, line }) => {
   const left = await openLeft(fixture);
   await expectRefused(left, line, digest);
   const { document: plan } = await left.run(line);
-  expect(changesOf(plan)).toEqual(changesOf(reviewed(fixture, digest)));
+  const addresses = NEWLY_HELD[`${fixture} ${line}`] ?? [];
+  const held = addresses.map((address) => `${address}: held`);
+  const others = changesOf(reviewed(fixture, digest)).filter(
+    (change) => !addresses.includes(change.replace(/: delete$/, '')),
+  );
+  expect(changesOf(plan)).toEqual([...others, ...held].sort());
   const { code } = await left.confirm(line, plan.digest);
   if (line.startsWith('destroy')) {
     // It exits with 2 if it leaves a protected resource.
     expect(code).toBeOneOf([0, 2]);
     expect(changesOf((await left.run(line)).document)).not.toContainEqual(expect.stringMatching(/: delete$/));
   } else {
-    expect(code).toBe(0);
-    await expectSettled(left, line);
+    expect(code).toBe(held.length > 0 ? 2 : 0);
+    await expectSettled(left, line, held);
   }
 });
 

@@ -56,10 +56,15 @@ describe.each(Object.entries(UNRELATED_WRITES))('the stack %s', (stack, unrelate
   });
 });
 
+const LEFTOVERS = [
+  'google:pubsub:topics:projects/acme-app/topics/retired: NOT_PRUNED',
+  'google:storage:buckets:b/acme-app-retired: NOT_PRUNED',
+];
+
 describe.each(['0.18.0/kept', '0.18.0/team'])('%s', (fixture) => {
   test.each([
     ['open', ['downloads: EDIT_OPEN', 'site: EDIT_OPEN']],
-    ['app', ['events: OTHER_STACK', 'files: EDIT_OPEN', 'worker: EDIT_OPEN']],
+    ['app', ['events: OTHER_STACK', 'files: EDIT_OPEN', ...LEFTOVERS, 'worker: EDIT_OPEN']],
     ['cleared', ['archive: EDIT_OPEN']],
   ])('the plan of the stack %s names what its apply kept', async (stack, warnings) => {
     const { steps }: PlanDocument = (await (await openLeft(fixture)).run(`plan --stack ${stack}`)).document;
