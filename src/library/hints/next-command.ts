@@ -16,6 +16,7 @@ import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { isUrn, withinStack } from '../../core/steps/address.ts';
+import { playbooksIn } from '../../core/steps/step.ts';
 import { CONFIG_NAME } from '../../playbook/config/project.ts';
 import { type Operands, whyOperandsAreNeeded } from '../../playbook/files/operands.ts';
 import { SHELL_PIPE } from '../../playbook/files/read-bytes.ts';
@@ -94,11 +95,17 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
 
 /**
  * Whether an advised plan can do without `--prune`. Another stack is taken to have the default too. A run that was given
- * the flag may need it for its leftovers, and `orphans` advises it only for those.
+ * the flag may need it for its leftovers or to lift a mix-up. `--no-prune` makes leftovers, and `orphans` advises it only
+ * for those.
  */
 function prunesAnyway({ loaded, flags, command }: HintContext, isOfPlaybook: boolean): boolean {
-  const { prune, byDefault } = loaded?.playbook ?? {};
-  return byDefault === 'prunes' ? flags.prune === undefined && command !== 'orphans' : isOfPlaybook && prune === true;
+  if (!loaded) return false;
+  const { playbook } = loaded;
+  const isOfLeftovers = flags.prune === false || command === 'orphans';
+  const mayNeedFlag = playbooksIn(playbook).some(({ isOwnSyntax, byDefault }) =>
+    flags.prune ? isOwnSyntax : byDefault !== undefined && isOfLeftovers,
+  );
+  return !mayNeedFlag && playbook.prune === true && (isOfPlaybook || playbook.byDefault === 'prunes');
 }
 
 const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--env', '--all'];
