@@ -209,7 +209,7 @@ it("names a Bigtable instance's protected tables, and deletes it once they are n
       hint: expect.stringContaining('deletionProtection'),
     },
   ]);
-  await applySteps(cloud, [tableOf('kept', false)]);
-  await applySteps(cloud, [drop]);
+  await applySteps(cloud, [tableOf('kept', false)], { prune: false });
+  await applySteps(cloud, [drop], { prune: false });
   expect(Object.keys(cloud.state.resources)).toEqual([]);
 });

@@ -47,13 +47,13 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
   it('is named by the plan that unbinds it, and is not unbound by an older plan', async () => {
     const spoke = google('spoke', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/spoke` });
     const cloud = await openInStages([network, spoke, bound('network')]);
-    declareOrNothing(cloud, [deletePolicy]);
+    cloud.declare([deletePolicy], { prune: false });
     const { plan } = await cloud.plan();
     const warning = { code: 'UNBINDS', detail: expect.stringContaining('networks/hub') };
     expect(stepAt(plan, 'policy').diagnostics).toMatchObject([warning]);
 
     await applySteps(cloud, [network, spoke, bound('network', 'spoke')]);
-    declareOrNothing(cloud, [deletePolicy]);
+    cloud.declare([deletePolicy], { prune: false });
     cloud.resetRequests();
     expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
     expect(cloud.writes).toEqual([]);

@@ -468,7 +468,7 @@ describe('labels', () => {
     const cloud = await openCloudInside();
     cloud.write({ steps: [project, link('billing', { billing_account: ACCOUNT })], defaults: KEYS });
     expectExit(await cloud.apply((await cloud.plan()).plan.digest), 0);
-    cloud.write({ steps, defaults: { ...KEYS, labels } });
+    cloud.write({ steps, defaults: { ...KEYS, labels, prune: false } });
     const { plan } = await cloud.plan();
     expect(stepAt(plan, 'own').would_call).toMatchObject([{ body: { labels: { team: 'shop', size: 'hd' } } }]);
     expectExit(await cloud.apply(plan.digest), 0);

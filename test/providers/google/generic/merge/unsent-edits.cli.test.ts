@@ -40,7 +40,6 @@ describe('an edit that the plan sends nothing for', () => {
     ['template.containers[0].image', [service([app('web:1')], 'template')], [service([app('web:2')], 'template')]],
     ['generate.length', [secret, version(16)], [secret, version(32)]],
     ['content.md5Hash, content.size', [bucket, page({ content: 'a' })], [bucket, page()]],
-    ['display_name', [data({ display_name: 'Data' })], [data()]],
     ['revision', [topic({}, { revision: 1 })], [topic({}, { revision: 2 })]],
     ['schemaSettings.encoding', [schema('JSON')], [schema('ENCODING_UNSPECIFIED')]],
   ])('is named until an apply records it: %s', async (path, before, after) => {
@@ -48,6 +47,22 @@ describe('an edit that the plan sends nothing for', () => {
     const [warning, ...others] = await named(cloud);
     expect([warning?.severity, warning?.detail.split(': ')[0], others]).toEqual(['warning', path, []]);
     const { plan, writes } = await applySteps(cloud, after);
+    expect(stepAt(plan, 'it')).toMatchObject({ change: 'none', record: 'own' });
+    expect(writes).toEqual([]);
+    expect(await named(cloud)).toEqual([]);
+  });
+
+  it("is a project's removed display name only without pruning", async () => {
+    const cloud = await edited([data({ display_name: 'Data' })], [data()]);
+    expect(await named(cloud)).toEqual([]);
+    const cleared = { change: 'update', diff: { display_name: { actual: 'Data', desired: 'acme-data' } } };
+    expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject(cleared);
+
+    cloud.declare([data()], { prune: false });
+    expect(await named(cloud)).toMatchObject([
+      { severity: 'warning', detail: expect.stringMatching(/^display_name: /) },
+    ]);
+    const { plan, writes } = await applySteps(cloud, [data()], { prune: false });
     expect(stepAt(plan, 'it')).toMatchObject({ change: 'none', record: 'own' });
     expect(writes).toEqual([]);
     expect(await named(cloud)).toEqual([]);

@@ -111,7 +111,7 @@ test('a prune of the dropped list keeps the variable', async () => {
   const cloud = await open([app({ env: [LEVEL] })]);
   await deploy(cloud, NAME, '3f9a1c7');
   declareApp(cloud, [app()]);
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect(await variablesOf(cloud, NAME)).toEqual({ LOG_LEVEL: 'info', GIT_SHA: '3f9a1c7' });
   await cloud.applied('--prune');
   expect(await variablesOf(cloud, NAME)).toEqual({ GIT_SHA: '3f9a1c7' });

@@ -83,19 +83,19 @@ describe('new content from a step', () => {
 describe('content that no step of the playbook declares', () => {
   it('is named by plan and drift until a new revision deploys it', async () => {
     const cloud = await deployed(hook());
-    await applySteps(cloud, [bucket, zip('two')]);
-    await applySteps(cloud, [bucket, hook({}, { description: 'edited' })]);
+    await applySteps(cloud, [bucket, zip('two')], { prune: false });
+    await applySteps(cloud, [bucket, hook({}, { description: 'edited' })], { prune: false });
     expect(await planned(cloud, [bucket, hook({}, { description: 'edited' })])).toEqual(['none', 'OLDER_SOURCE']);
     expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('runs older code');
     const revised = [bucket, hook({ revision: 2 }, { description: 'edited' })];
     expect(await planned(cloud, revised)).toEqual(['update']);
-    await applySteps(cloud, revised);
+    await applySteps(cloud, revised, { prune: false });
     expect(await planned(cloud, revised)).toEqual(['none']);
   });
 
   it('deploys nothing when a step puts the deployed content back', async () => {
     const cloud = await deployed(hook());
-    await applySteps(cloud, [bucket, zip('two')]);
+    await applySteps(cloud, [bucket, zip('two')], { prune: false });
     expect(await planned(cloud, [bucket, zip('one'), hook()])).toEqual(['none']);
   });
 });

@@ -134,7 +134,7 @@ describe('a resource is read alone', () => {
     cloud.write({ steps: topics(5), defaults: { stack: 'prod', dry_run: false } });
     expectExit(await cloud.exec(), 0);
     declareIn(cloud, topics(4));
-    await cloud.plan();
+    await cloud.plan('--no-prune');
     expect(cloud.requests).toHaveLength(1 + 1 + 5 + 4);
     expect(cloud.requests).not.toContain(`GET ${TOPICS}`);
   });
@@ -142,7 +142,7 @@ describe('a resource is read alone', () => {
   it('beyond the pages that the declared ones are worth', async () => {
     const cloud = await openListed(topics(40), 4);
     declareIn(cloud, topics(40).slice(30));
-    expect((await cloud.plan()).plan.summary).toMatchObject({ create: 0, update: 0 });
+    expect((await cloud.plan('--no-prune')).plan.summary).toMatchObject({ create: 0, update: 0 });
     expect(cloud.requests.filter((request) => request === `GET ${TOPICS}`)).toHaveLength(2);
   });
 
@@ -173,7 +173,7 @@ describe('a resource is read alone', () => {
     let now = Date.now();
     const clock = vi.spyOn(Date, 'now').mockImplementation(() => (now += 6000));
     onTestFinished(() => clock.mockRestore());
-    expect((await cloud.converge()).report.steps).toMatchObject([{ outcome: 'refused' }]);
+    expect((await cloud.converge('--no-prune')).report.steps).toMatchObject([{ outcome: 'refused' }]);
     expect(cloud.writes).toEqual([]);
   });
 

@@ -23,7 +23,7 @@ describe('a failed state', () => {
     const { ended, writes } = await pruneTo(cloud, [hive(2)]);
     expect(writes).toMatchObject([{ method: 'PATCH' }]);
     expect(ended.stdout).toContain('removals come last and hive is in a failed state');
-    expectExit(await cloud.apply((await cloud.plan()).plan.digest), 0);
+    expectExit(await cloud.converge('--no-prune'), 0);
   });
 
   it('of a function may be called UNKNOWN', async () => {
