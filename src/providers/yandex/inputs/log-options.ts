@@ -69,6 +69,7 @@ export const LOG_OPTIONS = {
   onlyIfSet: true,
   usual: {},
   isResetIfDropped: true,
+  isSentWhole: true,
   asDeclared: withOwnFolder,
 } as const satisfies Partial<Field>;
 

@@ -35,8 +35,9 @@ function isFresh(field: Field | undefined, inner: Keys, value: Json, live: JsonO
   return usual == null ? !field.comparesDeclaredKeys && isZero(value) : jsonEquals(usual, value);
 }
 
-/** Whether no flag shows this value: it is in a file, it picks the command, or a new version goes without it. */
-export function hasNoOwnFlag({ isSentAsFile, change }: Field, value: Json): boolean {
+/** Whether no flag shows this value: it is in a file, it picks the command, or a new version or object goes without it. */
+export function hasNoOwnFlag({ isSentAsFile, isSentWhole, change }: Field, value: Json): boolean {
+  if (isSentWhole && value === null) return true;
   return (
     isSentAsFile === true || (value !== null && (change === 'public address' || (change === 'deploy' && value === '')))
   );
