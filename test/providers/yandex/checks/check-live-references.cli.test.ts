@@ -77,7 +77,7 @@ test("a range that overlaps another stack's subnet blocks a subnet, and warns a 
   const cloud = await openServices(NETWORK, { operationPolls: 0 });
   const plannedAs = (kind: string, input: object) => {
     declareServices(cloud, { it: [kind, { name: 'it', network_id: idOf(cloud, 'net'), ...input }, { stack: 'blog' }] });
-    return planned(cloud, 'it');
+    return planned(cloud, 'it', '--no-prune');
   };
   const ofCluster = (range: string) =>
     plannedAs('kubernetes.cluster', {

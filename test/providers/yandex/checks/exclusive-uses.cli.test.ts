@@ -19,7 +19,8 @@ test("a domain's holder is named, and only a holder that keeps it blocks a step"
   declareServices(cloud, gateways({ one: 'b', two: 'a' }));
   expect(await planned(cloud, 'two')).toMatch(/^create/);
   declareServices(cloud, gateways({ two: 'a' }));
-  expect(await planned(cloud, 'two')).toMatch(/^blocked\n.*one \(\w+\) has the domain a.shop.example/s);
+  expect(await planned(cloud, 'two')).toMatch(/^create.*DELETES_FIRST/s);
+  expect(await planned(cloud, 'two', '--no-prune')).toMatch(/^blocked\n.*one \(\w+\) has the domain a.shop.example/s);
 
   inConsole(cloud, 'serverless api-gateway', ({ row }) => Object.assign(row, { labels: { 'infra-owner': 'others' } }));
   expect(await planned(cloud, 'two', '--prune')).toMatch(/^blocked\n.*free the domain a.shop.example there/s);

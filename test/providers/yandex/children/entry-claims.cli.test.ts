@@ -75,7 +75,7 @@ test("another stack's entry is not overwritten, whether the log knows that stack
   const cloud = await withSigner();
   const [lockbox_id, service_account_id] = ['lockbox secret', 'iam service-account'].map((w) => theOne(cloud, w).id);
   declareServices(cloud, { theirs: ['iam.authorized_key', { lockbox_id, service_account_id }, { stack: 'other' }] });
-  expect(await planned(cloud, 'theirs')).toMatch(/^blocked.*from the step first of stack shop/s);
+  expect(await planned(cloud, 'theirs', '--no-prune')).toMatch(/^blocked.*from the step first of stack shop/s);
   cloud.writeText('.infra/eventlog.jsonl', '');
   expect(await planned(cloud, 'theirs')).toMatch(/^blocked.*from a step that this log does not have/s);
   await dropByHand(cloud, 'authorized_key');
@@ -85,11 +85,13 @@ test("another stack's entry is not overwritten, whether the log knows that stack
 test('a renamed step says that it takes the entry, and the former step reports the loss', async () => {
   const cloud = await withSigner();
   declareServices(cloud, { ...BASE, renamed: SIGNER });
-  expect(await planned(cloud, 'renamed')).toMatch(/^create\s+ENTRY_TAKEN: .*from the step first/);
-  await cloud.applied();
+  expect(await planned(cloud, 'renamed', '--no-prune')).toMatch(/^create\s+ENTRY_TAKEN: .*from the step first/);
+  await cloud.applied('--no-prune');
   expectExit(await driftOfLog(cloud), 2);
   declareServices(cloud, { ...BASE, first: SIGNER });
-  expect(await planned(cloud, 'first')).toMatch(/ENTRY_LOST: .* has another step's value in authorized_key/);
+  expect(await planned(cloud, 'first', '--no-prune')).toMatch(
+    /ENTRY_LOST: .* has another step's value in authorized_key/,
+  );
 });
 
 const addByHand = (cloud: YcCloud, name: string) =>

@@ -334,7 +334,7 @@ describe('the account', () => {
     const cloud = await editedTo(withBucket(WRITABLE), {
       saver: ['', {}, { action: 'yandex.iam.service_account.delete' }],
     });
-    expect(await textOf(cloud, 'plan')).toMatch(/use it: Object Storage bucket/);
+    expect(await textOf(cloud, 'plan', '--no-prune')).toMatch(/use it: Object Storage bucket/);
   });
 
   test('outlasts a destroy that keeps the bucket', async () => {

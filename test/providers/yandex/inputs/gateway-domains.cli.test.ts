@@ -167,7 +167,8 @@ test('a domain that another gateway keeps blocks the step', async () => {
   const cloud = await openServices(withTwin({}, { domains: [on('a')] }), FAST);
   declareServices(cloud, withTwin({ domains: [on('a')] }, {}));
   const blocked = /^blocked\n.*API gateway twin .* has the domain a.shop.example/;
-  expect(await planned(cloud, 'api')).toMatch(blocked);
+  expect(await planned(cloud, 'api')).toMatch(/^update/);
+  expect(await planned(cloud, 'api', '--no-prune')).toMatch(blocked);
   const urn = `yandex:serverless:serverless_api_gateway:${FOLDER}/acme/shop/twin`;
   declareServices(cloud, withGateway({ domains: [on('a')] }));
   expect(await planned(cloud, 'api', '--prune')).toContain('DELETES_FIRST');

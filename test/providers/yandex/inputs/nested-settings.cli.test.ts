@@ -9,7 +9,6 @@ import {
   edited,
   openServices,
   openYcWithKnobs,
-  settled,
   theOne,
 } from '../../../support/yandex-services/steps.ts';
 
@@ -22,7 +21,14 @@ test('nested settings and lists of ids are created, imported, changed and remove
   expect(await changes(cloud)).toEqual({});
 
   declareServices(cloud, edited(SETTINGS, SETTINGS_EDITS));
-  await settled(cloud);
+  const applied = await cloud.converge();
+  // `yc` can't unset a setting of PostgreSQL.
+  expectExit(applied, 2);
+  expect(applied.stderr.match(/\S+(?=: The removed value stays)/g)).toEqual([
+    'postgresql_config.random_page_cost',
+    'postgresql_config.search_path',
+  ]);
+  expect(await changes(cloud)).toEqual({});
   expect(theOne(cloud, 'storage bucket').row).not.toHaveProperty('cors');
   expect(theOne(cloud, 'dns zone').row['private_visibility']).toEqual({});
   const sent = cloud.fake.commands().find(({ argv }) => argv.includes('update-config'))?.argv;

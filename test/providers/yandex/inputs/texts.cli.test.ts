@@ -195,6 +195,6 @@ test.each<[string, string, Steps, Steps]>([
 ])('%s warns if yc understands %s otherwise', async (_, field, before, after) => {
   const cloud = await openServices({ other: ['vpc.gateway', { name: 'other' }], ...before }, { operationPolls: 0 });
   declareServices(cloud, after);
-  const { stdout } = await cutting(cloud, `--${field}`).converge();
+  const { stdout } = await cutting(cloud, `--${field}`).converge('--no-prune');
   expect(stdout).toContain(`a read shows another value for ${field}.`);
 });

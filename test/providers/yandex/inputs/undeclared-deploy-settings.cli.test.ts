@@ -202,7 +202,7 @@ test('an edit of one member of a map keeps the members that the step does not de
     operationPolls: 0,
   });
   declareServices(cloud, steps({ sessions_sampling_interval: 10 }));
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect(objectAt(theOne(cloud, 'managed-postgresql cluster').row, 'config')).toMatchObject({
     performance_diagnostics: { sessions_sampling_interval: '10', statements_sampling_interval: '90' },
   });

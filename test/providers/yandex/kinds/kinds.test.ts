@@ -58,6 +58,7 @@ test.each(ALL_KINDS)('$kind is imported after its dependencies, and deleted befo
 
 test('the kinds that hold data, and so are protected by default', () => {
   expect(ALL_KINDS.flatMap(({ kind, data }) => (data === 'protected' ? kind : [])).sort()).toEqual([
+    'disk',
     'kms_key',
     'kubernetes_cluster',
     'lockbox_secret',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/cloud/google.ts';
 import {
   declareServices,
   EVERYTHING,
@@ -21,6 +22,8 @@ test.each([
     cloud,
     edited(steps, { kms: { description: 'Main', labels: { a: 'b' }, rotation_period_hours: hours } }),
   );
-  await settled(cloud);
+  // The rotation outlasts its line, so that edit is open.
+  if (hours === undefined) expectExit(await cloud.converge(), 2);
+  else await settled(cloud);
   expect(theOne(cloud, 'kms symmetric-key').row['rotation_period']).toBe(period);
 });

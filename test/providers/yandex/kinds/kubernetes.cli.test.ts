@@ -52,8 +52,8 @@ test('nodes change their security group or their public address in place, and ke
     group: ['vpc.security_group', { name: 'nodes', network_dependency: 'net', rules }],
   };
   const cloud = await openServices(KUBERNETES, FAST);
-  // The public address outlasts its line, so that edit is open.
-  const staysPublic = async () => expectExit(await cloud.converge(), 2);
+  // Without pruning, the public address outlasts its line, so that edit is open.
+  const staysPublic = async () => expectExit(await cloud.converge('--no-prune'), 2);
   const sentFor = async (nodes: object, applied: typeof settled = settled) => {
     declareServices(cloud, edited(steps, { nodes }));
     cloud.resetRequests();
@@ -62,7 +62,9 @@ test('nodes change their security group or their public address in place, and ke
   };
   const nic = (address: string) => [expect.stringMatching(`^subnets=.+=${address},security-group-ids=.\\w{20}.$`)];
   expect(await sentFor({ security_group_dependency: 'group', nat: undefined }, staysPublic)).toEqual(nic('nat'));
-  expect(await sentFor({ nat: false })).toEqual(nic('auto'));
+  // So does the security group, whose removal would open access.
+  const staysInGroup = async () => expectExit(await cloud.converge(), 2);
+  expect(await sentFor({ nat: false }, staysInGroup)).toEqual(nic('auto'));
 });
 const withKubernetes = copying(() => openServices(KUBERNETES));
 

@@ -21,14 +21,15 @@ test("a health check's timeout must be shorter than its declared, live or defaul
       { balancer: { target_groups: [{ target_group_dependency: 'targets', health_check_port: 80, ...options }] } },
     );
   const cloud = await openYcWithKnobs(FAST);
-  const outcome = (options: object) => {
+  const outcome = (options: object, ...flags: readonly string[]) => {
     declareServices(cloud, checking(options));
-    return planned(cloud, 'balancer');
+    return planned(cloud, 'balancer', ...flags);
   };
   expect(await outcome({ health_check_timeout_seconds: 2 })).toMatch(/^blocked.*an interval of 2s/s);
   expect(await outcome({ health_check_interval_seconds: 9 })).toBe('create');
   await cloud.applied();
-  expect(await outcome({ health_check_timeout_seconds: 8 })).toMatch(/^update/);
+  expect(await outcome({ health_check_timeout_seconds: 8 }, '--no-prune')).toMatch(/^update/);
+  expect(await outcome({ health_check_timeout_seconds: 8 })).toMatch(/^blocked.*an interval of 2s/s);
   expect(await outcome({ health_check_timeout_seconds: 8, health_check_interval_seconds: 5 })).toMatch(/^blocked/);
 });
 

@@ -66,6 +66,6 @@ test('an update keeps the settings of a gateway, even if yc resets those without
     services: { gatewayUpdateResets: true },
   });
   declareServices(cloud, edited(steps, { api: { spec: specFor('/new', 'd4eexample'), labels: { team: 'web' } } }));
-  await settled(cloud);
+  await settled(cloud, '--no-prune');
   expect(theOne(cloud, GATEWAY).row).toMatchObject({ execution_timeout: '60s' });
 });

@@ -315,7 +315,9 @@ describe('an address that the machine cannot have', () => {
     const pruning = await changes(cloud, '--prune');
     expect(Object.values(pruning)).toEqual(['delete', 'delete']);
     declareServices(cloud, { ...site(ONE), ...balancer });
-    expectExit(await destroy(cloud), 0);
+    // The boot disk is protected.
+    expectExit(await destroy(cloud), 2);
+    expect(cloud.counts['disk']).toBe(1);
     expect(cloud.counts['address']).toBe(0);
   });
 

@@ -55,6 +55,9 @@ function foldersOf(cloud: YcCloud, command: string): readonly unknown[] {
 async function withStrangeSecret(cloud: YcCloud) {
   declareServices(cloud, SECRET);
   await cloud.applied();
+  declareServices(cloud, ACCOUNT);
+  const { digest } = await cloud.json('forget', 'secret');
+  expectExit(await cloud.run(['forget', 'secret', '--confirm', digest]), 0);
   cloud.fake.clearCommands();
   return { lockbox_id: theOne(cloud, 'lockbox secret').id };
 }
@@ -197,7 +200,7 @@ test("a machine takes another folder's subnet, disk and address", async () => {
   const steps: Steps = {
     ...NETWORK,
     sub: ['vpc.subnet', { ...SUBNET, network_dependency: 'net' }],
-    disk: ['compute.disk', { name: 'boot', zone_id: ZONE, size_gib: 10, image_id: IMAGE }],
+    disk: ['compute.disk', { name: 'boot', zone_id: ZONE, size_gib: 10, image_id: IMAGE }, { protect: false }],
     ip: ['vpc.address', { name: 'ip', zone_id: ZONE }],
     vm: ['compute.instance', { ...machine, ...parts }, THERE],
   };
@@ -274,7 +277,7 @@ test('a grant stays on its secret when the step of the secret moves to another f
   const reader: Steps = { reader: ['iam.grant', { role: 'viewer', subject: 'group:a', lockbox_dependency: 'secret' }] };
   const cloud = await openServices({ ...SECRET, ...reader });
   declareServices(cloud, { secret: ['lockbox.secret', { name: 'app' }], ...reader });
-  expect(await changes(cloud)).toEqual({ secret: 'create', reader: 'blocked' });
+  expect(await changes(cloud, '--no-prune')).toEqual({ secret: 'create', reader: 'blocked' });
 });
 
 test("--grants lists a stranger's grant once, although steps of two folders lead to its secret", async () => {

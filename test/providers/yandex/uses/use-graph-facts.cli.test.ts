@@ -234,7 +234,7 @@ describe("a function's tagged version", () => {
     declareServices(cloud, runningAs('new', 'canary'));
     expect(await deleted(cloud, PRUNE)).toEqual([]);
     expect(JSON.stringify(await cloud.json(PRUNE))).toContain(NO_CALLS);
-    await cloud.applied();
+    expectExit(await cloud.converge(), 2);
     expect(await deleted(cloud, PRUNE)).toEqual([]);
     expect(JSON.stringify(await cloud.json(PRUNE))).toContain('An older version counts while it has a tag');
     const id = String(theOne(cloud, 'serverless function').parts['deployments']?.[0]?.['id']);

@@ -143,7 +143,7 @@ test('a refusal by yc itself, which has no code, names its input too', async () 
   const cloud = await copy();
   const input = { name: 'new', zone_id: SUBNET.zone_id, size_gib: 20, image_family: 'no-such-family' };
   declareServices(cloud, { disk: ['compute.disk', input] });
-  expect((await cloud.converge()).stdout).toContain('the image does not exist; see \\"image_family\\"');
+  expect((await cloud.converge('--no-prune')).stdout).toContain('the image does not exist; see \\"image_family\\"');
 });
 
 test.each([

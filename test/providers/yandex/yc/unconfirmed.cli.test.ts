@@ -125,11 +125,11 @@ test.each([
   expect(outcomes(await cloud.converge())).toEqual({ app: outcome });
 });
 
-test('an empty description is never sent, nor an update without flags', async () => {
-  const network = (description: string) => ({ net: ['vpc.network', { name: 'net', description }] }) as const;
+test('a description that stays causes no update without flags', async () => {
+  const network = (description?: string) => ({ net: ['vpc.network', { name: 'net', description }] }) as const;
   const cloud = await openServices(network('Old'));
-  declareServices(cloud, network(''));
-  await settled(cloud);
+  declareServices(cloud, network());
+  await settled(cloud, '--no-prune');
   expect(writesOf(cloud)).toEqual(['vpc network add-labels']);
 });
 
