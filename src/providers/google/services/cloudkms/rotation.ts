@@ -19,16 +19,23 @@ import { unreadable } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { kmsRequest, lastNumber, listVersions } from './versions.ts';
 
-/** Google takes a period only with the time of the next rotation. */
-export const withFirstRotation = withFields(({ rotationPeriod }) => {
+function afterOnePeriod({ rotationPeriod }: JsonObject) {
   const due = new Date(Date.now() + Number.parseFloat(String(rotationPeriod)) * 1000);
   return !Number.isNaN(due.getTime()) && { nextRotationTime: due.toISOString().replace(/\.\d+/, '') };
-});
+}
 
-/** A new period starts now, and a cleared one ends the schedule, unless the step declares the time. */
+/** Google takes a period only with the time of the next rotation. */
+export const withFirstRotation = withFields(afterOnePeriod);
+
+/**
+ * A new period starts now, and a cleared one ends the schedule, unless the step declares the time. If only the time
+ * leaves the step, the period starts now too, since a key without a time never rotates.
+ */
 export const withNextRotation: Completion = (request, desired) => {
-  const changesPeriod = String(request.query?.['updateMask']).split(',').includes('rotationPeriod');
-  if (!changesPeriod || desired['nextRotationTime'] != null) return request;
+  const masked = String(request.query?.['updateMask']).split(',');
+  if (masked.includes('nextRotationTime') && desired['nextRotationTime'] === undefined)
+    return { ...request, body: { ...objectOf(request.body), ...afterOnePeriod(desired) } };
+  if (!masked.includes('rotationPeriod') || desired['nextRotationTime'] != null) return request;
   return withMask(withFirstRotation(request, desired), (paths) => [...paths, 'nextRotationTime']);
 };
 
