@@ -4,7 +4,7 @@ import { PUT_STEP_BACK, wordSharing } from '../../core/advised-edits.ts';
 import { ITS_FILE, listingWords, NO_LISTING } from '../../core/advised-listings.ts';
 import { advice, type Hint, hintText, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { type Owned, wasTakenOver } from '../../core/log/fold.ts';
 import { mentions, type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
@@ -234,6 +234,10 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   const { step, catalogue, declaration } = item;
   if (why.key === 'several_servers') return NAME_SERVER;
   const pastDefault = wayPastDefault(why, context, item);
+  const owned = context.ownership.entryOf(step.address, item.stack);
+  // The stack did not make it, so the way that deletes nothing comes first.
+  if (pastDefault !== undefined && owned && wasTakenOver(owned) && !hasLostStep(reason, context, item))
+    return advice`To keep it unmanaged: \`${infra('forget', step.address)}\`. ${pastDefault}${furtherGuards(reason, context, item)}`;
   if (pastDefault !== undefined) return advice`${pastDefault}${afterProtection(reason, context, item)}`;
   if (mentions(why, 'user_deferred')) return AFTER_DEFERRAL;
   const rollout = endOfRollout(why);

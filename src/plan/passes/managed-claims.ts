@@ -1,6 +1,7 @@
 import { diagnostic } from '../../core/diagnostics.ts';
 import { forgetAdvice, managersOf } from '../../ownership/managed-by-other-resource.ts';
 import type { PlanDraft } from '../plan-draft.ts';
+import type { StepRun } from '../step-run.ts';
 
 /** Names the manager of each adopted resource that the plan would delete or create again, or that has lost its step. */
 export async function warnOfManagers(draft: PlanDraft): Promise<void> {
@@ -16,7 +17,16 @@ export async function warnOfManagers(draft: PlanDraft): Promise<void> {
   for (const { run, owned } of ofSteps) {
     if (run.kind !== 'delete' || !managers.has(owned)) continue;
     run.note(diagnostic('MANAGED_ELSEWHERE', `It is managed by ${managers.get(owned)}, which may still need it.`));
+    if (run.held?.reason === 'retained' && ['leftover', 'not_enforcing'].includes(run.held.why.key)) adviseNoPrune(run);
     if (draft.shown.has(run)) draft.show(run);
   }
   draft.diagnostics.push(...forgetAdvice(managers));
+}
+
+/** The plan's warning has the one `forget` for all of them. */
+function adviseNoPrune({ diagnostics }: StepRun): void {
+  const at = diagnostics.findIndex(({ code }) => code === 'NOT_PRUNED');
+  const found = diagnostics[at];
+  if (found !== undefined)
+    diagnostics[at] = { ...found, hint: 'Another resource manages it, so stop managing it with infra forget.' };
 }
