@@ -32,14 +32,18 @@ test('--kind all leaves out what a cluster manages, and naming the kind brings i
 });
 
 test('an adopted resource of a cluster is to be forgotten, and a prune names the cluster', async () => {
-  const { cloud } = await firstRun(await openOn(clusterOn(0)), '--kind compute.disks --kind compute.firewalls --short');
+  const kinds = '--kind compute.disks --kind compute.firewalls --short';
+  const { cloud, imported } = await firstRun(await openOn(clusterOn(0)), kinds);
   await become(cloud, clusterOn(1));
   const toForget = (name: string) =>
     expect.objectContaining({ code: 'MANAGED_ELSEWHERE', hint: expect.stringMatching(`infra forget .*${name}`) });
   for (const verb of ['drift', 'plan'])
     expect((await cloud.report(`${verb} playbook.yaml`)).diagnostics).toContainEqual(toForget('disks/gke-apps'));
 
-  await importWith(cloud, '--short');
+  // Each import has a name of its own, and this one takes the place of the first.
+  const name = /import-projects-[\w-]+/;
+  const { playbook } = await importWith(cloud, '--short');
+  cloud.writeText('playbook.yaml', playbook.replace(name, name.exec(imported.playbook)?.[0] ?? ''));
   expect((await cloud.report('orphans playbook.yaml')).diagnostics).toContainEqual(toForget('f26e689e-all'));
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout).toContain('infra forget');

@@ -106,15 +106,15 @@ it.concurrent('a member that a describe step has read is known in the plan: whol
   await cloud.applied();
   const member = '{{ steps.seen.resource.description }}';
   cloud.write({ steps: [DESCRIBE, publisher(member)] });
-  expect(stepAt((await cloud.plan()).plan, 'publishes').desired).toMatchObject({ member: MEMBER });
-  await cloud.applied();
+  expect(stepAt((await cloud.plan('--no-prune')).plan, 'publishes').desired).toMatchObject({ member: MEMBER });
+  await cloud.applied('--no-prune');
   const removal = google('revokes', 'cloudresourcemanager.projects.iam.remove_binding', {
     project_id: PROJECT,
     role: ROLE,
     member,
   });
   cloud.write({ steps: [DESCRIBE, removal] });
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect(holders(cloud)).toEqual([]);
 });
 

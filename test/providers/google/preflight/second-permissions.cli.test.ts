@@ -30,7 +30,7 @@ it.each([
 ])('%s is also needed for the %s', async (permission, change, before, step) => {
   const cloud = await openAs({ lacks: [permission] }, UNPAID);
   await applyAsAdmin(cloud, before);
-  const { plan } = await preflight(cloud, [step]);
+  const { plan } = await preflight(cloud, [step], '--no-prune');
   expect(plan.steps).toMatchObject([{ change, preflight: { answer: 'no', missing: [permission] } }]);
   const [call] = plan.steps[0]?.would_call ?? [];
   const { method, url, body } = call as { method: string; url: string; body?: object };

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { ACCOUNT, ORG, TOKEN } from '../../../support/cloud/google.ts';
+import { ACCOUNT, type Cloud, ORG, TOKEN } from '../../../support/cloud/google.ts';
 import { google, type Step } from '../../../support/cloud/playbooks.ts';
 import { openRealisticCloud } from '../../../support/cloud/realistic.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
-import { applyAsAdmin, ME, PROJECT, preflight, questionsOf, refuse } from './support/preflight.ts';
+import { applyAsAdmin, ME, PROJECT, preflight as preflightWith, questionsOf, refuse } from './support/preflight.ts';
 
 /** The caller has no role in the host project, and may list all in the library. */
 const [HOST, LIBRARY] = ['projects/acme-host', 'projects/acme-library'];
@@ -94,6 +94,9 @@ const zone = (config: object) =>
     visibility: 'private',
     ...config,
   });
+
+/** The administrator's resources stay, although no step declares them any more. */
+const preflight = (cloud: Cloud, steps: readonly Step[]) => preflightWith(cloud, steps, '--no-prune');
 
 /** The preflight's answer, and then the response to the write itself. */
 async function askAndSend(step: Step) {
@@ -218,7 +221,7 @@ it('tests only the links that an update adds', async () => {
       { name: MACHINE, ...properties(subnet(id), image('theirs')), ...changes },
       { allow_restart: true },
     );
-  await applyAsAdmin(cloud, [web('ours')]);
+  await applyAsAdmin(cloud, [web('ours')], { prune: false });
   expect((await preflight(cloud, [web('ours', { description: 'Shop' })])).first?.answer).toBe('yes');
   expect((await preflight(cloud, [web('theirs')])).first).toMatchObject({
     answer: 'no',

@@ -90,7 +90,7 @@ it.each([
     'compute.serviceAttachments',
     `${COMPUTE_REGION}/serviceAttachments/a`,
     { enableProxyProtocol: true },
-    { description: 'new' },
+    { enableProxyProtocol: true, description: 'new' },
     { name: 'a', enableProxyProtocol: true },
   ],
   [

@@ -101,8 +101,9 @@ test.each([
 test('an exemption that was there before, or that another step declares, is no drift', async () => {
   const cloud = await openShop(STEPS.slice(0, 1));
   await exempt(cloud, 'storage.googleapis.com', EVE);
-  await applySteps(cloud, [audit('allServices')]);
-  await applySteps(cloud, [audit('allServices'), audit('bigquery.googleapis.com', { exemptedMembers: [BOB] })]);
+  const steps = [...STEPS.slice(0, 1), audit('allServices')];
+  await applySteps(cloud, steps);
+  await applySteps(cloud, [...steps, audit('bigquery.googleapis.com', { exemptedMembers: [BOB] })]);
   expect(await unmanagedPaths(cloud)).toEqual([]);
 });
 
@@ -135,9 +136,10 @@ test("others' rules in a policy that no stack owns are named as not checked", as
   const cloud = await openShop(STEPS.slice(0, 1));
   const policy = `${SHOP}/global/firewallPolicies/all`;
   await byHand(cloud, 'ann', `POST compute compute/v1/${SHOP}/global/firewallPolicies`, { name: 'all' });
-  const steps = [2000, 2001].map((priority) =>
+  const rules = [2000, 2001].map((priority) =>
     google(`deny_${priority}`, 'compute.firewallPolicies.rules.ensure', { policy, ...rule(priority, 'deny') }),
   );
+  const steps = [...STEPS.slice(0, 1), ...rules];
   await applySteps(cloud, steps);
   const gaps = async () => (await cloud.report('drift playbook.yaml --grants')).not_checked;
   expect(await gaps()).toEqual([]);

@@ -38,8 +38,8 @@ export function openAs(me: Partial<Principal> = {}, seed: GoogleEmulatorOptions[
 }
 
 /** Applies the steps as an administrator. */
-export async function applyAsAdmin(cloud: Cloud, steps: readonly Step[]): Promise<void> {
-  cloud.declare(steps);
+export async function applyAsAdmin(cloud: Cloud, steps: readonly Step[], defaults = {}): Promise<void> {
+  cloud.declare(steps, defaults);
   const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], ADMIN)).stdout);
   expectExit(await cloud.run(['apply', '--confirm', digest], ADMIN), 0);
 }

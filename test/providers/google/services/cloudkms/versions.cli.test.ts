@@ -17,18 +17,22 @@ const read = async (cloud: Cloud, name: string) =>
 const states = async (cloud: Cloud) =>
   (await read(cloud, `${KEY}/cryptoKeyVersions`)).cryptoKeyVersions.map(({ state }: { state: string }) => state);
 const primary = async (cloud: Cloud) => (await read(cloud, KEY)).primary.name.replace(/.*\//, '');
-const calls = async (cloud: Cloud, steps: readonly Step[]) =>
-  (await applySteps(cloud, [ring, ...steps])).writes.map(({ method, path }) => `${method} ${path.replace(/.*\//, '')}`);
+const calls = async (cloud: Cloud, steps: readonly Step[], defaults = {}) =>
+  (await applySteps(cloud, [ring, ...steps], defaults)).writes.map(
+    ({ method, path }) => `${method} ${path.replace(/.*\//, '')}`,
+  );
+const UNPRUNED = { prune: false };
 
 describe("a key's schedule", () => {
+  const daysLeft = async (cloud: Cloud) =>
+    Math.round((Date.parse((await read(cloud, KEY)).nextRotationTime) - Date.now()) / 864e5);
+
   it('starts one period after the write that sets the period', async () => {
     const cloud = await openProject();
-    const daysLeft = async () =>
-      Math.round((Date.parse((await read(cloud, KEY)).nextRotationTime) - Date.now()) / 864e5);
     await calls(cloud, [key({}, { rotationPeriod: '7776000s' })]);
-    expect(await daysLeft()).toBe(90);
+    expect(await daysLeft(cloud)).toBe(90);
     await calls(cloud, [key({}, { rotationPeriod: '172800s' })]);
-    expect(await daysLeft()).toBe(2);
+    expect(await daysLeft(cloud)).toBe(2);
     expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
     cloud.declare([ring, key({}, { rotationPeriod: null })]);
     await cloud.converge();
@@ -40,8 +44,16 @@ describe("a key's schedule", () => {
     const nextRotationTime = '2099-01-01T00:00:00Z';
     await calls(cloud, [key({}, { rotationPeriod: '7776000s', nextRotationTime })]);
     await calls(cloud, [key({}, { rotationPeriod: '172800s', nextRotationTime })]);
-    await calls(cloud, [key({}, { rotationPeriod: '172800s', labels: { team: 'web' } })]);
+    await calls(cloud, [key({}, { rotationPeriod: '172800s', labels: { team: 'web' } })], UNPRUNED);
     expect(await read(cloud, KEY)).toMatchObject({ nextRotationTime });
+  });
+
+  it('goes on, as for a new key, if only the time leaves the step', async () => {
+    const cloud = await openProject();
+    await calls(cloud, [key({}, { rotationPeriod: '172800s', nextRotationTime: '2099-01-01T00:00:00Z' })]);
+    await calls(cloud, [key({}, { rotationPeriod: '172800s' })]);
+    expect(await daysLeft(cloud)).toBe(2);
+    expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
   });
 });
 
@@ -107,13 +119,25 @@ describe("a version's step", () => {
   it('makes a version for each new revision, and leaves the earlier ones', async () => {
     const cloud = await openProject();
     await calls(cloud, [key(), version({ revision: 1 })]);
-    expect(await calls(cloud, [key(), version({ revision: 2 })])).toEqual(['POST cryptoKeyVersions']);
+    expect(await calls(cloud, [key(), version({ revision: 2 })], UNPRUNED)).toEqual(['POST cryptoKeyVersions']);
     await cloud.converge('--prune');
-    expect(await calls(cloud, [key(), version({ revision: 1 })])).toEqual([]);
-    expect(await calls(cloud, [key(), version({ revision: 1 }, { parent: KEY, state: 'DISABLED' })])).toEqual([
-      'PATCH 2',
-    ]);
+    expect(await calls(cloud, [key(), version({ revision: 1 })], UNPRUNED)).toEqual([]);
+    expect(await calls(cloud, [key(), version({ revision: 1 }, { parent: KEY, state: 'DISABLED' })], UNPRUNED)).toEqual(
+      ['PATCH 2'],
+    );
     expect(await states(cloud)).toEqual(['ENABLED', 'DISABLED', 'ENABLED']);
+  });
+
+  it('holds the former version until it is forgotten', async () => {
+    const cloud = await openProject();
+    await calls(cloud, [key(), version({ revision: 1 })]);
+    cloud.declare([ring, key(), version({ revision: 2 })]);
+    expectExit(await cloud.converge(), 2);
+    const forget = ['forget', (await cloud.plan()).plan.undeclared[0]?.urn ?? '', '--stack', 'prod'];
+    const { digest } = JSON.parse((await cloud.run([...forget, '--format', 'json'])).stdout);
+    expectExit(await cloud.run([...forget, '--confirm', digest]), 0);
+    expect(await calls(cloud, [key(), version({ revision: 2 })])).toEqual([]);
+    expect(await states(cloud)).toEqual(['ENABLED', 'ENABLED', 'ENABLED']);
   });
 
   it('makes no second version after a lost response', async () => {

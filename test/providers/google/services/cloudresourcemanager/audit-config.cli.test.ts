@@ -24,14 +24,14 @@ it('shares one write with grants, ignores order, and leaves other entries alone'
   cloud.write({ steps: [audit(ORG, 'ADMIN_READ', 'DATA_READ')] });
   expect(stepAt((await cloud.plan()).plan, 'audit').change).toBe('none');
   cloud.write({ steps: [audit(ORG, 'DATA_WRITE')] });
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect(cloud.policyOf(ORG)?.auditConfigs).toEqual([
     THEIRS,
     { service: 'allServices', auditLogConfigs: [{ logType: 'DATA_WRITE' }] },
   ]);
 
   cloud.write({ steps: [google('off', 'iam.auditConfigs.delete', { resource: ORG, service: 'allServices' })] });
-  await cloud.applied();
+  await cloud.applied('--no-prune');
   expect(cloud.policyOf(ORG)).toMatchObject({ auditConfigs: [THEIRS], bindings: [{ role: 'roles/browser' }] });
 });
 

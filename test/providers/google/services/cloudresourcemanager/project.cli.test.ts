@@ -206,8 +206,9 @@ it.concurrent('a changed project id creates a new project and leaves the old one
   await cloud.converge();
   cloud.write({ steps: [project('web', { project_id: 'acme-web-2', parent: 'folders/1' })] });
   const { plan } = await cloud.plan();
-  expect(plan.summary).toMatchObject({ create: 1, delete: 0 });
-  expectExit(await cloud.apply(plan.digest), 0);
+  expect(plan.summary).toMatchObject({ create: 1, delete: 0, held: 1 });
+  expectExit(await cloud.apply(plan.digest), 2);
+  expect(cloud.projectOf('acme-web-2').state).toBe('ACTIVE');
   expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
 });
 

@@ -19,9 +19,9 @@ describe('a tag binding', () => {
   const to = (step: string) => binding({ tagValue: `{{ steps.${step}.resource.name }}` });
   const TAGS = [key('stage'), key('team'), value('trial'), value('live'), value('web', 'team')];
 
-  it('makes way for another value of its key only under --prune', async () => {
+  it('makes way for another value of its key only in a run that prunes', async () => {
     const cloud = await edited([...TAGS, to('trial')], [...TAGS, to('live')]);
-    const refused = await cloud.converge();
+    const refused = await cloud.converge('--no-prune');
     expect(stepAt(refused.report, 'tag').diagnostics).toMatchObject([
       { code: 'CONFLICT', detail: expect.stringContaining('one value of a tag key') },
       { code: 'REQUEST_REFUSED' },

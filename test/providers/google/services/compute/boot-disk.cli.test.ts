@@ -66,7 +66,9 @@ it('announces no growth of a boot disk that gets a new image', async () => {
 it('leaves the size to a step of the boot disk', async () => {
   const { cloud } = await open();
   const machine = google('it', 'compute.instances.ensure', { name: `${PROJECT}/${ZONE}/instances/app`, ...MACHINE });
-  cloud.declare([NETWORK, machine, google('boot', 'compute.disks.ensure', { name: DISK, sizeGb: 50 })]);
+  cloud.declare([NETWORK, machine, google('boot', 'compute.disks.ensure', { name: DISK, sizeGb: 50 })], {
+    prune: false,
+  });
   cloud.resetRequests();
   await cloud.applied();
   expect(cloud.writes).toEqual([expect.stringMatching(/disks\/app\/resize$/)]);

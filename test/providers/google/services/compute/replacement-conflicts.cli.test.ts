@@ -39,7 +39,7 @@ describe('a part of another resource', () => {
   ])('%s is refused beside the old one, which a prune deletes first', async (_, steps) => {
     const cloud = await edited([network, ...steps('old')], [network, ...steps('new')]);
     expect(found((await cloud.plan('--prune')).plan, 'DELETES_FIRST')).toHaveLength(1);
-    expect((await cloud.converge()).report.diagnostics).toMatchObject([{ code: 'PREDECESSOR_STAYS' }]);
+    expect((await cloud.converge('--no-prune')).report.diagnostics).toMatchObject([{ code: 'PREDECESSOR_STAYS' }]);
     await cloud.applied('--prune');
     expect((await cloud.plan()).plan.undeclared).toEqual([]);
   });
@@ -74,7 +74,7 @@ describe('a resource whose successor the strict emulator refuses', () => {
     const projects = ['logs', 'old', 'new'].map((id) => ({ projectId: `acme-${id}`, parent: ORG }));
     const cloud = await openCloudInside({ seed: { ...SEED, projects }, knobs: { strictWorkloads: true } });
     await applySteps(cloud, [...others, step('old')]);
-    const { report } = await declareAfresh(cloud, [...others, step('new')]).converge();
+    const { report } = await declareAfresh(cloud, [...others, step('new')]).converge('--no-prune');
     expect(stepAt(report, 'it').diagnostics).toMatchObject([{ code: 'CONFLICT' }, { code: 'REQUEST_REFUSED' }]);
     await cloud.applied('--prune');
   });

@@ -71,14 +71,14 @@ describe('a change that needs a stopped machine', () => {
     ['n2d-standard-2', 'Intel Ice Lake'],
   ])('blocks the move from AMD Milan to %s on %s, before the machine is stopped', async (type, minCpuPlatform) => {
     const edit = { machineType: `${ZONE}/machineTypes/${type}`, minCpuPlatform };
-    const { change, diagnostics } = await (await onMilan()).plan(edit, ALLOWED);
+    const { change, diagnostics } = await (await onMilan()).plan(edit, ALLOWED, '--no-prune');
     expect(change).toBe('blocked');
     expect(diagnostics.map(({ hint }) => hint).join()).toContain('minCpuPlatform: Automatic');
   });
 
-  it('lets --prune clear the platform that a new type does not have', async () => {
+  it.each([[[]], [['--prune']]])('clears a removed platform that a new type does not have, with %j', async (flags) => {
     const edit = { machineType: `${ZONE}/machineTypes/e2-small`, minCpuPlatform: undefined };
-    expect((await (await onMilan()).plan(edit, ALLOWED, '--prune')).change).toBe('update');
+    expect((await (await onMilan()).plan(edit, ALLOWED, ...flags)).change).toBe('update');
   });
 
   it('sets the type before the first CPU platform, whichever the step names first', async () => {

@@ -89,11 +89,15 @@ it('creates no peer with an MD5 key, and deletes one together with its key', asy
   const cloud = await openStrict();
   const md5AuthenticationKeyName = 'office-key';
   await applySteps(cloud, [network, router(), tunnel, link]);
-  cloud.declare([peer({ md5AuthenticationKeyName })]);
+  cloud.declare([network, router(), tunnel, link, peer({ md5AuthenticationKeyName })]);
   expect(stepAt((await cloud.plan()).plan, 'peer').change).toBe('blocked');
   const lists = { bgpPeers: [{ ...PEER, md5AuthenticationKeyName }], md5AuthenticationKeys: [{ name: 'office-key' }] };
   await cloud.outOfBand('PATCH', `/compute/v1/${ROUTER}`, lists, 'compute');
   const { writes } = await applySteps(cloud, [
+    network,
+    router(),
+    tunnel,
+    link,
     google('peer', 'compute.routers.bgpPeers.delete', { router: ROUTER, name: 'office' }),
   ]);
   expect(writes.map(({ body }) => body)).toEqual([{ bgpPeers: [], md5AuthenticationKeys: [] }]);

@@ -55,7 +55,8 @@ describe('a pool that its cluster declares', () => {
       { labels: { labels: { a: 'b' } } },
       { imageType: 'UBUNTU' },
       { nodeVersion: '1.34' },
-      { management: { autoUpgrade: false, autoRepair: true } },
+      // As for a new pool, a declared `management` has no switch of Google's default one.
+      { management: { autoUpgrade: false } },
       { nodeCount: 3 },
     ]);
   });

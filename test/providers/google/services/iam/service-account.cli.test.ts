@@ -41,7 +41,7 @@ it('is created before its grants, patched by mask, and disabled by its own metho
     accountId: 'deployer',
     serviceAccount: { displayName: 'CI' },
   });
-  const { writes } = await applySteps(cloud, [google('sa', ENSURE, { name, displayName: 'CD', disabled: true })]);
+  const { writes } = await applySteps(cloud, [role, google('sa', ENSURE, { name, displayName: 'CD', disabled: true })]);
   expect(writes.filter(({ path }) => !path.endsWith(':getIamPolicy'))).toMatchObject([
     { method: 'PATCH', body: { updateMask: 'displayName' } },
     { path: `/v1/${name}:disable` },

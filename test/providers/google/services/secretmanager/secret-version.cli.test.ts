@@ -124,11 +124,11 @@ it('does not repeat the request after a 503', async () => {
 
 it('is disabled by destroy, and then starts afresh instead of taking an older version', async () => {
   const cloud = await openWith(version());
-  await applySteps(cloud, [version({ revision: 2 })]);
+  await applySteps(cloud, [version({ revision: 2 })], { prune: false });
   // The secret has left the playbook, and stays.
   expect(await confirmedWrites(cloud, 'destroy', 2)).toEqual([`POST /v1/${SECRET}/versions/2:disable`]);
   expect(await confirmedWrites(cloud, 'destroy', 2)).toEqual([]);
-  await applySteps(cloud, [version()]);
+  await applySteps(cloud, [version()], { prune: false });
   expect(await idInUse(cloud)).toBe(`${SECRET}/versions/3`);
 });
 

@@ -31,7 +31,7 @@ const withServices = rewinding(async () => {
 
 it('a service is disabled after its dependant, in any step order', async () => {
   const cloud = await withServices();
-  cloud.write({ steps: [disable('compute'), disable('container')] });
+  cloud.write({ steps: [disable('compute'), disable('container')], defaults: { prune: false } });
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'no_compute').depends_on).toEqual(['no_container']);
   expect(stepAt(plan, 'no_compute').diagnostics).toMatchObject([
@@ -88,5 +88,7 @@ it('deleting a project with billing is marked as stopping workloads', async () =
   cloud.write({ steps: [link('billing', { project_id: 'acme-web', billing_account: ACCOUNT })] });
   await cloud.converge();
   cloud.write({ steps: [google('gone', 'cloudresourcemanager.projects.delete', { project_id: 'acme-web' })] });
-  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('Stopped services and machines (1):');
+  expect((await cloud.run(['plan', 'playbook.yaml', '--no-prune'])).stdout).toContain(
+    'Stopped services and machines (1):',
+  );
 });

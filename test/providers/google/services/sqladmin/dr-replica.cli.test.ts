@@ -117,7 +117,7 @@ it("names an existing replica in the primary's step, and hands that over to a st
 it('reads and deletes a designation by steps', async () => {
   const cloud = await openStrict();
   await applySteps(cloud, [primary(), replica(), designation()]);
-  cloud.declare([google('all', 'sqladmin.instances.drReplicas.list', { parent: MAIN })]);
+  cloud.declare([google('all', 'sqladmin.instances.drReplicas.list', { parent: MAIN })], { prune: false });
   expect(
     (
       await cloud.run([
@@ -131,7 +131,7 @@ it('reads and deletes a designation by steps', async () => {
     ).stdout,
   ).toContain('acme-logs:spare');
   const input = { project: 'acme-logs', instance: 'main' };
-  await applySteps(cloud, [google('dr', 'sqladmin.instances.drReplicas.delete', input)]);
+  await applySteps(cloud, [google('dr', 'sqladmin.instances.drReplicas.delete', input)], { prune: false });
   expect(designated(cloud)).toBeUndefined();
 });
 

@@ -33,7 +33,11 @@ describe('a Cloud SQL instance', () => {
     ]);
     expect(await plan(settings('large', 'NEVER'))).toMatchObject({ change: 'none' });
     expect(await plan(settings('small', 'NEVER'))).toMatchObject(blockedBy('activationPolicy: ALWAYS'));
-    expect(await plan(settings('small'))).toMatchObject(blockedBy('activationPolicy: ALWAYS'));
+    expect(await plan(settings('small'), {}, '--no-prune')).toMatchObject(blockedBy('activationPolicy: ALWAYS'));
+    expect((await plan(settings('small'))).would_call).toMatchObject([
+      { body: { settings: { activationPolicy: 'ALWAYS' } } },
+      { body: { settings: { tier: 'small' } } },
+    ]);
     expect((await apply(settings('small', 'ALWAYS'))).bodies).toEqual([
       { settings: { activationPolicy: 'ALWAYS' } },
       settings('small', 'ALWAYS'),
