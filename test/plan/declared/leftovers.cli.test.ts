@@ -110,7 +110,9 @@ describe.each(Object.entries(LEFTOVERS))('a leftover %s', (_, open) => {
 
   test('is held, and the reports name the flag that deletes it', async () => {
     const cloud = await held();
-    const hint = expect.stringMatching(/plan with --prune, or list google:\S+\/old under unprotect.*infra forget/);
+    const hint = expect.stringMatching(
+      /^(?=.*infra forget).*plan with --prune, or list google:\S+\/old under unprotect/,
+    );
     expect(await heldIn(cloud)).toMatchObject([{ code: 'NOT_PRUNED', hint }]);
     expect(await flagIn(cloud)).toEqual([true, true]);
     expect(await apply(cloud, '--prune')).toEqual(DELETED);
