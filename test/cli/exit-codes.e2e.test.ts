@@ -290,7 +290,12 @@ it.concurrent('exit 130: interrupted, after requests in flight finished and were
   expect(code).toBe(130);
   expect(stderr).toContain('shared');
   expect(cloud.writes).toEqual(['POST /v3/folders']);
-  expect(cloud.rows.map((row) => row['type'])).toEqual(['provider.intent', 'provider.outcome', 'provider.fact']);
+  expect(cloud.rows.map((row) => row['type'])).toEqual([
+    'stack.leftovers',
+    'provider.intent',
+    'provider.outcome',
+    'provider.fact',
+  ]);
   cloud.emulator.clearFaults();
   expectExit(await cloud.inside.apply(plan.digest), 0);
 });

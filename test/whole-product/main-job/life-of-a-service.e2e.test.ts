@@ -152,9 +152,7 @@ async function rotatePassword(shop: Shop): Promise<void> {
 
 async function removeField(shop: Shop): Promise<void> {
   shop.tool('app').input.template.scaling = { maxInstanceCount: 10 };
-  expect((await shop.change()).cloud).toEqual({});
-  const { plan } = await shop.infra('plan');
-  expect(stepAt(plan, 'app')['dropped']).toEqual([{ path: 'template.scaling.minInstanceCount', actual: 1 }]);
+  expect((await shop.change()).cloud).toEqual({ 'services/shop': { 'template.scaling.minInstanceCount': null } });
 }
 
 async function resizePool(shop: Shop): Promise<void> {
@@ -201,7 +199,7 @@ async function replacePoolAndGetKilled(shop: Shop): Promise<void> {
 async function prune(shop: Shop): Promise<void> {
   const balancer = ['https', 'proxy', 'certificate', 'url_map', 'backend', 'endpoints', 'address', 'dns_record'];
   shop.playbook.workflow = shop.playbook.workflow.filter(({ step }: { step: string }) => !balancer.includes(step));
-  const { cloud } = await shop.change('--prune');
+  const { cloud } = await shop.change();
   expect(cloud).toEqual({
     'forwardingRules/shop-https': 'deleted',
     'targetHttpsProxies/shop': 'deleted',
@@ -211,7 +209,6 @@ async function prune(shop: Shop): Promise<void> {
     'networkEndpointGroups/shop': 'deleted',
     'addresses/shop': 'deleted',
     'shop.acme.example./A': 'deleted',
-    'services/shop': { 'template.scaling.minInstanceCount': null },
   });
   expect((await shop.google('run', APP)).template.containers[1].image).toBe(DEPLOYED_IMAGE);
 }

@@ -167,7 +167,7 @@ it('doctor checks yc, the folder and read access', async () => {
   expect(cloud.writes.filter((words) => words.includes(' '))).toEqual([]);
 });
 
-it('an undeclared resource is an orphan, which a generated playbook removes', async () => {
+it('an undeclared resource is an orphan, which a generated playbook removes unless it is a disk', async () => {
   const cloud = await openYcCloudInside();
   await cloud.applied();
   cloud.gateway((text) => text.slice(0, text.indexOf('  - step: address')));
@@ -177,7 +177,7 @@ it('an undeclared resource is an orphan, which a generated playbook removes', as
   const planned = await cloud.run(['plan', 'remove.yaml', '--format', 'json']);
   expectExit(planned, 0);
   const { digest, summary } = JSON.parse(planned.stdout);
-  expect(summary).toMatchObject({ delete: 3, blocked: 0 });
+  expect(summary).toMatchObject({ delete: 2, blocked: 0 });
   expectExit(await cloud.run(['apply', 'remove.yaml', '--confirm', digest]), 0);
-  expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1, security_group: 1 });
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1, security_group: 1, disk: 1 });
 }, 60_000);
