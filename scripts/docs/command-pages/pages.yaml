@@ -58,10 +58,10 @@ plan:
       text: "`--target` takes that step and the steps that it depends on. `--exclude` leaves a step out."
       in: written
       run: [plan --target orders --emulator]
-    - title: Delete what has left the playbook with --prune
-      text: Here the topic has got another name. Without `--prune`, the old topic would stay.
+    - title: Delete what has left the playbook
+      text: Here the topic has got another name. The plan deletes the old topic, unless you pass `--no-prune`.
       in: renamed
-      run: [plan --prune --brief --emulator]
+      run: [plan --brief --emulator]
 
 apply:
   purpose: Carries out a plan that you have reviewed. It plans again first, and refuses if the changes are no longer those of your digest. At a terminal you can leave `--confirm` out; `apply` then shows the plan and asks.
@@ -192,7 +192,7 @@ drift:
       exit: 2
 
 orphans:
-  purpose: Lists the resources that a stack still owns, but that no playbook declares any more. It changes nothing. Delete them with [`infra plan --prune`](plan.md), or keep them with [`infra forget`](forget.md).
+  purpose: Lists the resources that a stack still owns, but that no playbook declares any more. It changes nothing. Delete them with [`infra plan`](plan.md), or keep them with [`infra forget`](forget.md).
   see: "[ownership](../reference/ownership.md), [cleaning up a project](../guides/cleaning-up.md)"
   exits: { 0: Nothing was found., 2: Something was found., 4: null, 6: null }
   examples:

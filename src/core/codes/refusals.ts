@@ -192,7 +192,7 @@ export const REFUSALS = {
   ),
   PREDECESSOR_STAYS: warn(
     'The old resource may be in the way of the new one',
-    "The step now names a new resource, and the cloud refused to create it while the old one still exists. `--prune` deletes the old resource only after the new one exists. So if the cloud can't have both, you must delete the old one first.",
+    "The step now names a new resource, and the cloud refused to create it while the old one still exists. A prune deletes the old resource only after the new one exists. So if the cloud can't have both, you must delete the old one first.",
   ),
   STACK_NEEDED: entry(
     'refused',
