@@ -86,7 +86,7 @@ describe.each([
     cloud.addFault({ method: 'PUT', action: { kind: 'respond', status: 429 } });
     const refusals: string[] = [];
     const codes = EIGHT.map(async () => {
-      const { code, stdout } = await machine(cloud, log).start('apply', '--confirm', digest).ended;
+      const { code, stdout } = await machine(cloud, log, CHAIN).start('apply', '--confirm', digest).ended;
       if (code !== 0 && refusals.push(JSON.parse(stdout).diagnostics[0]?.code) === 7) cloud.clearFaults();
       return code;
     });
@@ -171,7 +171,7 @@ describe.each([
     await vi.waitFor(() => expect(topicWrites(cloud)).toContain('two'), LONG_WAIT);
     child.kill('SIGSTOP');
     cloud.clearFaults();
-    const resumed = await machine(cloud, log).run('apply', '--confirm', digest, '--lock-timeout', '2m');
+    const resumed = await machine(cloud, log, CHAIN).run('apply', '--confirm', digest, '--lock-timeout', '2m');
     expect(resumed).toMatchObject({ code: 0, text: expect.stringContaining('LEASE_EXPIRED') });
     cloud.resetRequests();
     child.kill('SIGCONT');
