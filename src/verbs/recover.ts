@@ -81,8 +81,8 @@ function interruptedUrn(open: readonly OpenIntent[], word: string): string {
   const intents = open.map(({ intent }) => intent);
   const named = intents.find(({ urn }) => urn === word) ?? soleResource(stepsNamed(intents, word), word);
   if (named !== undefined) return named.urn;
-  const detail = `--abandon ${word}: no interrupted request of this step or URN is open.`;
-  const hint = advice`${infra('recover')} lists what is open`;
+  const detail = `--abandon ${word}: this step or URN has no unfinished request.`;
+  const hint = advice`${infra('recover')} lists the unfinished requests`;
   throw new DiagnosticError([diagnostic('USAGE', detail, { urn: isUrn(word) ? word : null, hint })]);
 }
 
@@ -146,7 +146,7 @@ function nothingToRollBack({ stack }: RecoverRequest): Diagnostic {
   return diagnostic('NOTHING_TO_ROLL_BACK', detail, { hint: advice`${infra('destroy')} removes what a stack owns.` });
 }
 
-const MAY_STILL_LAND = `It was not created so far. You can apply again. The request may still take effect, so it stays open until it is ${LANDING_MINUTES} minutes old.`;
+const MAY_STILL_LAND = `It was not created so far. You can apply again. The request may still take effect, so it counts as unfinished until it is ${LANDING_MINUTES} minutes old.`;
 
 /** Reads the resource of an open intent, and says what became of the request and what to do next. */
 async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspection> {

@@ -53,7 +53,7 @@ describe('a resource in progress', () => {
     expect(flat(drifted)).toContain('1 not known to be ready');
     const idle = await timed(cloud, () => applyAsText(cloud));
     expect(idle.minutes).toBe(0);
-    expect(flat(idle)).toContain('Still open: cache (not ready)');
+    expect(flat(idle)).toContain('Needs attention: cache (not ready)');
 
     const resumed = await cloud.apply(plan.digest);
     expectExit(resumed, 0);
@@ -134,6 +134,6 @@ it('goes on past a certificate that waits for its DNS record, and names it', asy
   writeShop(cloud, google('site', 'compute.sslCertificates.ensure', input));
   const applied = await applyAsText(cloud);
   expectExit(applied, 0);
-  expect(flat(applied)).toContain('Still open: site (waiting for somebody)');
+  expect(flat(applied)).toContain('Needs attention: site (waiting for somebody)');
   expect(codesOf(stepAt((await cloud.plan()).plan, 'site').diagnostics)).toEqual(['ACTION_NEEDED']);
 });

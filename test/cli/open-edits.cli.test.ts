@@ -50,7 +50,7 @@ describe.each([ON_GOOGLE, ON_YANDEX])('on $name', (scene) => {
       await expectNamedInEachFormat(cloud, 'plan playbook.yaml', 0);
       expect(await said(cloud, 'plan playbook.yaml --brief --detailed-exitcode')).toEqual({
         code: 2,
-        text: expect.stringContaining(`Edited, but not in the cloud: site (${path})`),
+        text: expect.stringContaining(`Open edits, which apply does not send: site (${path})`),
       });
     }
   });
@@ -163,7 +163,7 @@ describe.each([ON_GOOGLE, ON_YANDEX])('on $name', (scene) => {
 
   it('why and show do not claim that it was applied', async () => {
     const cloud = await recorded();
-    expect((await said(cloud, 'why site')).text).toContain(`${path} (not in the cloud)`);
+    expect((await said(cloud, 'why site')).text).toContain(`${path} (not sent)`);
     expect((await said(cloud, 'history')).text).not.toContain(path);
     expect(await said(cloud, 'show site playbook.yaml')).toEqual({
       code: 0,
@@ -178,7 +178,7 @@ it('history marks an open edit beside a sent one', async () => {
   expectExit(await cloud.converge(), 2);
   const { text } = await said(cloud, 'history');
   expect(text).toContain('versioning: ');
-  expect(text.match(/\S+ \(not in the cloud\)/g)).toEqual(['acl (not in the cloud)']);
+  expect(text.match(/\S+ \(not sent\)/g)).toEqual(['acl (not sent)']);
 });
 
 it('history has an open edit as a change of the later run that sends it, which exits 0', async () => {

@@ -198,7 +198,7 @@ describe.each([
 
   test('a plan says that a found resource will stay, and an adoption that it may be deleted', async () => {
     const { cloud, parent, editParent } = await open();
-    const stays = /record as found \(destroy and prunes will leave it\)/g;
+    const stays = /start managing it \(destroy and prunes will leave it\)/g;
     const goes = /record as adopted \(destroy and prunes may then delete it\)/g;
     loseLog(cloud);
     expect((await text(cloud, `plan playbook.yaml --target ${parent}`)).match(stays)).toHaveLength(1);
@@ -212,7 +212,7 @@ describe.each([
   test('accepting the drift of a found resource says that it becomes deletable', async () => {
     const { cloud, parent, changeParentByHand } = await allFound();
     await changeParentByHand();
-    expect(await text(cloud, 'plan playbook.yaml')).not.toContain('record as found');
+    expect(await text(cloud, 'plan playbook.yaml')).not.toContain('start managing it');
     expect((await text(cloud, 'adopt playbook.yaml --write')).match(/prunes may then delete it/g)).toHaveLength(1);
     const { steps } = await cloud.confirm('adopt playbook.yaml --write');
     expect(steps.filter((step: object) => JSON.stringify(step).includes('FOUND_ADOPTED'))).toMatchObject([

@@ -208,7 +208,7 @@ it('a conflict names what was found', async () => {
   });
   const [id] = Object.keys(cloud.fake.state().resources.network);
   const doctor = await cloud.run(['doctor', '--provider', 'yandex', '--stack', 'gateway']);
-  expect(doctor.stdout).toContain('1 request of interrupted runs is open.');
+  expect(doctor.stdout).toContain('1 request of interrupted runs is unfinished.');
   const { document } = await cloud.recover();
   expect(document.unresolved).toMatchObject([{ verdict: 'conflict', hint: expect.stringContaining(id ?? '?') }]);
 }, 60_000);

@@ -329,7 +329,7 @@ doctor:
 recover:
   purpose: Asks the cloud what became of the requests of an interrupted run, and records the answers. You rarely need it, because running the same apply again does that too. It deletes nothing unless you add `--rollback`.
   see: "[an interrupted apply](../guides/troubleshooting.md#an-interrupted-apply)"
-  exits: { 0: No request is left open., 4: null, 5: null, 6: null, 7: The outcome of a request is still unknown. }
+  exits: { 0: No request is left unfinished., 4: null, 5: null, 6: null, 7: The outcome of a request is still unknown. }
   examples:
     - {
         title: Recover after a killed apply,
@@ -337,7 +337,7 @@ recover:
         after: [recover --emulator, unlock <id> --force --emulator],
         run: [recover --emulator],
       }
-    - { title: Confirm that nothing is open, run: [recover --emulator] }
+    - { title: Confirm that no request is unfinished, run: [recover --emulator] }
 
 unlock:
   purpose: Removes the lock that a dead run has left on a stack, as `terraform force-unlock` does. The error that names the lock has its id.

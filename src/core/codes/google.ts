@@ -208,7 +208,7 @@ export const GOOGLE = {
     'Somebody added a version to the secret after this step added its own. Applications that read `latest` get the newer version. Steps that refer to this step still get the older one.',
   ),
   FIELD_DROPPED: warn(
-    'A field left the playbook and is still live',
+    'A removed field is still set in the cloud',
     'You removed a field from the step, but the value that you applied earlier is still set in the cloud.',
   ),
   FIELD_FOLLOWS: note(

@@ -107,7 +107,7 @@ export const PLANS = {
     'A write to Yandex Cloud failed, so infra deleted the resources that this run had created in that stack.',
   ),
   NOTHING_TO_ROLL_BACK: note(
-    'No interrupted run is open',
+    'No run has left a request unfinished',
     '`recover --rollback` undoes only a run that left a request unfinished. The log has no such run.',
   ),
   DANGEROUS_VALUE: warn(

@@ -116,7 +116,7 @@ function distinct(dangers: readonly DescribedDanger[]): readonly DescribedDanger
 export function droppedFields({ dropped = [], leaves = [] }: FieldDetails): readonly DescribedDanger[] {
   return dropped.map(({ path, actual }) => {
     const isCleared = leaves.some((leaf) => leaf.path === path);
-    const text = `${path} left the playbook and ${isCleared ? 'is cleared; it was' : 'stays'} ${inlineValue(actual)}`;
+    const text = `${path} is no longer declared, ${isCleared ? 'and is cleared; it was' : 'but the cloud keeps'} ${inlineValue(actual)}`;
     return { kind: 'dropped-field', path, text, ...(isCleared && { isInDiff: true }) };
   });
 }

@@ -174,7 +174,7 @@ export function runningNotes(open: readonly OpenIntent[], planned: (urn: string)
     const requests = resourceList(intents.map(({ operation, urn }) => sentence`${operation} ${mention(urn)}`));
     return diagnostic(
       'RUN_IN_PROGRESS',
-      sentence`Stack ${stack} has a running command. Its open requests: ${requests}.`,
+      sentence`Stack ${stack} has a running command. Its unfinished requests: ${requests}.`,
     );
   });
   return [...warnings, ...notes];

@@ -29,6 +29,7 @@ const MEANINGS: Readonly<Record<DangerHeading, string>> = {
   'stopped-workload': 'May stop or restart.',
   'public-access': 'Can be reached from outside.',
   'ssh-keys': 'Their holders can log in to machines.',
+  'wider-access': 'More is allowed, without a new grant.',
   'broad-role': 'Somebody can change everything there, or grant roles.',
   'protection-off': 'A safeguard no longer applies.',
   move: 'Other grants and policies apply.',

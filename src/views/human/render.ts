@@ -94,7 +94,7 @@ const PLAIN_DANGERS_LISTED = 10;
 
 /** If "Roles gained" spells out each new grant, a grant's own step leaves out the resource. */
 function withGrantsOnce(view: View): View {
-  const gained = view.dangers.filter(({ kind }) => kind === 'role-gained');
+  const gained = view.dangers.filter(({ kind, heading }) => kind === 'role-gained' && heading !== 'wider-access');
   if (gained.length === 0 || gained.length > PLAIN_DANGERS_LISTED) return view;
   const told = new Set(gained.map(({ name }) => name));
   const once = (item: StepEntry): StepEntry => {

@@ -6,8 +6,9 @@ import { groupBy } from '../../core/graph.ts';
 /**
  * A key is `public-access` for programs, but people would take that for access by everybody. A grant that a search
  * finds is `role-gained`, but may be years old. Owner is `role-gained` too, but must not look like any other role.
+ * So is an edit that widens access without a grant, such as a firewall rule's, although nobody gains a role.
  */
-export type DangerHeading = DangerKind | 'ssh-keys' | 'role-granted' | 'broad-role';
+export type DangerHeading = DangerKind | 'ssh-keys' | 'role-granted' | 'broad-role' | 'wider-access';
 
 /**
  * `isKept`: it names deletions or grants, so a shortened report cuts it last. `isPlain`: the step's own
@@ -22,10 +23,11 @@ export const DANGERS = {
   'managed-elsewhere': { title: 'Managed by other resources', isKept: true, isPlain: false },
   'data-expiry': { title: 'Rules that delete data', isKept: true, isPlain: false },
   irreversible: { title: "Changes that can't be undone", isKept: true, isPlain: false },
-  'stopped-workload': { title: 'Stopped services and machines', isKept: false, isPlain: true },
+  'stopped-workload': { title: 'Restarts, stops and outages', isKept: false, isPlain: true },
   'broad-role': { title: 'Owner or admin roles', isKept: true, isPlain: false },
   'public-access': { title: 'Public access', isKept: true, isPlain: false },
   'ssh-keys': { title: 'Access by SSH keys', isKept: true, isPlain: false },
+  'wider-access': { title: 'Wider access', isKept: true, isPlain: false },
   'protection-off': { title: 'Protection turned off', isKept: true, isPlain: false },
   'new-code': { title: 'Code deployed outside infra', isKept: true, isPlain: false },
   move: { title: 'Moves', isKept: false, isPlain: true },

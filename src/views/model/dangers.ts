@@ -56,6 +56,7 @@ export function stepDangerLines<Step extends PlanStep>(
         return {
           kind: danger.kind,
           ...(isBroadGrant(danger) && { heading: 'broad-role' as const }),
+          ...(danger.kind === 'role-gained' && !('grant' in danger) && WIDER_ACCESS),
           name: escapeText(step.address),
           resource: step.address,
           source: step.source,
@@ -69,13 +70,14 @@ export function stepDangerLines<Step extends PlanStep>(
               ? { ...halves, reason: hintText(withCodesAndHints(halves.reason, coded)) }
               : undefined,
           quotes: warnings,
-          isSubtle: danger.kind === 'role-gained' && !('grant' in danger),
         };
       }),
   );
   // A program groups the dangers by their kind.
   return names === undefined ? ranked(lines) : gravestFirst(lines);
 }
+
+const WIDER_ACCESS = { heading: 'wider-access' } as const;
 
 export function isBroadGrant(danger: Danger): danger is Extract<Danger, { grant: FieldGrant }> {
   return danger.kind === 'role-gained' && 'grant' in danger && danger.grant.isBroad === true;
@@ -168,7 +170,18 @@ export function driftDangerLines(
         `${subject}${hintText(titledProse(valued, places, valuesOf(item), { byClause: true }))}${author}`,
         quotes,
       );
-      return { kind, name, resource: urn, text: hintText(sentence), sentence, parts: [name, detail], source, quotes };
+      const line = {
+        kind,
+        name,
+        resource: urn,
+        text: hintText(sentence),
+        sentence,
+        parts: [name, detail],
+        source,
+        quotes,
+      };
+      // A grant has no path.
+      return kind === 'role-gained' && path !== null ? { ...line, ...WIDER_ACCESS } : line;
     });
   });
   return ranked(lines);

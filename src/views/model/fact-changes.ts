@@ -36,7 +36,7 @@ export function changeDetails(
 }
 
 function changeOf({ path, before, after, is_open }: ChangedField, places: PlaceNames): EntryDetail {
-  const name = `${fieldName(path)}${is_open ? ' (not in the cloud)' : ''}`;
+  const name = `${fieldName(path)}${is_open ? ' (not sent)' : ''}`;
   if (before === undefined && after === undefined) return fieldDetail(name, 'drift repaired');
   const lines = changedLines(before ?? null, after ?? null, places);
   if (lines.length > 0) return changeInLines(name, lines);

@@ -71,7 +71,7 @@ it('says in the apply and in drift that an input of the create waits for a new m
   const edited = machine({ ssh_public_key: MACHINE.ssh_public_key.replace(/eHh4$/, 'eXl5') });
   declareWorkflow(cloud, edited);
   const applied = await cloud.run(['apply', '--confirm', String((await cloud.plan()).plan.digest)]);
-  expect(applied).toMatchObject({ code: 0, stdout: expect.stringContaining('Still open: vm') });
+  expect(applied).toMatchObject({ code: 0, stdout: expect.stringContaining('Needs attention: vm') });
   expect(await cloud.drift()).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('created with another SSH key'),

@@ -16,7 +16,7 @@ describe('an edit that the plan sends nothing for', () => {
     expect(JSON.stringify(warning)).not.toContain('web:');
     for (const format of ['human', 'markdown']) {
       const text = await printed(cloud, format);
-      expect(text).toContain('edited without effect, record the edited step');
+      expect(text).toContain('edited without effect, record the edit in the log');
       expect(text).toContain('is sent only when the resource is created');
     }
   });

@@ -157,7 +157,7 @@ describe('a password that its database user gets', () => {
         OTHER_PASSWORD: 'madeup-2',
       });
       expect(stdout).toContain('Digest');
-      return stdout.includes('Stopped services');
+      return stdout.includes('Restarts, stops');
     };
     expect([await stoppedBy('DB_PASSWORD'), await stoppedBy('OTHER_PASSWORD')]).toEqual([true, false]);
   });

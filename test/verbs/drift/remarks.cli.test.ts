@@ -42,7 +42,7 @@ describe('on Google', () => {
     expect(planned.stdout).toContain('1 stopped or disabled');
     const { plan } = await cloud.plan();
     const applied = await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
-    expect(applied.stdout).toContain('Still open: vm (stopped or disabled)');
+    expect(applied.stdout).toContain('Needs attention: vm (stopped or disabled)');
     expect((await cloud.run(['destroy', 'playbook.yaml'])).stdout).not.toContain('OUT_OF_SERVICE');
   });
 

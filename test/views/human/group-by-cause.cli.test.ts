@@ -94,7 +94,7 @@ test('the destroy of a NoETL playbook warns once of all the APIs that it disable
   cloud.switchToNoetl();
   const { stdout, stderr } = await cloud.run(['destroy', 'playbook.yaml']);
   expect([stdout, stderr].map((text) => timesIn(text, '[STOPS_WORKLOADS]'))).toEqual([1, 1]);
-  for (const service of services) expect(stdout.slice(stdout.indexOf('Stopped services'))).toContain(service);
+  for (const service of services) expect(stdout.slice(stdout.indexOf('Restarts, stops'))).toContain(service);
 });
 
 test('the parts of a step that an apply has not started share a row', () => {

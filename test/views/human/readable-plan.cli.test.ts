@@ -214,9 +214,9 @@ test('a record that only the log gets is counted, unless it changes the protecti
   write(short('', topic('orders', 'labels: {}')));
   expect(await plan()).toContain('1 to record (no cloud change)');
   expect(await plan()).not.toContain('= orders');
-  expect(await plan('-v')).toContain('record the edited step');
+  expect(await plan('-v')).toContain('record the edit in the log');
   write(short('', topic('orders', 'labels: {}', 'protect: true')));
-  expect(await plan()).toContain('record the edited step and its changed protection');
+  expect(await plan()).toContain('record the edit and its changed protection');
 });
 
 test.each(['human', 'markdown', 'github'])('a doubtful label of the defaults has one warning in %s', async (format) => {

@@ -157,7 +157,7 @@ test('a danger hides a secret value as the diff does', async () => {
     [...base, rule('10.0.0.0/8', '22'), flagged('100')],
     [...base, rule('0.0.0.0/0', '{{ "48213" | secret }}'), flagged('{{ "73915" | secret }}')],
   );
-  expect(whole).toMatch(/Stopped services.*max_connections.*Public access.*0\.0\.0\.0\/0/);
+  expect(whole).toMatch(/Restarts, stops.*max_connections.*Public access.*0\.0\.0\.0\/0/);
   const others = await Promise.all(['human', 'html'].map((format) => run('plan', '--no-save', '--format', format)));
   for (const text of [whole, ...others.map(({ stdout }) => stdout)]) expect(text).not.toMatch(/48213|73915/);
 });
@@ -272,7 +272,7 @@ test("a machine's stop has only the edits that need it", async () => {
     [PROJECT, machine('e2-medium', 'echo two')],
   );
   const [dangers] = whole.split(' Steps ');
-  expect(dangers).toMatch(/Stopped services.*e2-small → \S*e2-medium/);
+  expect(dangers).toMatch(/Restarts, stops.*e2-small → \S*e2-medium/);
   expect(dangers).not.toContain('echo');
 });
 

@@ -149,7 +149,7 @@ function openEditParagraphs(edits: readonly string[]): readonly string[] {
   const items = edits.slice(0, MOST_STEPS).map((name) => `- ${code(escapeText(name))}`);
   const more = edits.length > MOST_STEPS ? [`- and ${edits.length - MOST_STEPS} more`] : [];
   return [
-    'Edited, but not in the cloud:',
+    'Open edits, which apply does not send:',
     [...items, ...more].join('\n'),
     "An open edit blocks nothing. The job's log and each later plan say how to end it.",
   ];

@@ -134,7 +134,7 @@ function sayHeld({ runner }: Job, report: ApplyReport | null): void {
   const edits = openEditNames(report?.steps ?? []);
   if (edits.length > 0)
     runner.say(
-      `Edited, but not in the cloud: ${escapeText(shortList(edits))}. That blocks nothing, so the job passes.`,
+      `Open edits, which apply does not send: ${escapeText(shortList(edits))}. That blocks nothing, so the job passes.`,
     );
   if (prunes.length > 0 || declared.length + edits.length === 0)
     runner.say(`Held, and not removed: ${listOf(prunes)}. All other steps are applied, so the job passes.`);

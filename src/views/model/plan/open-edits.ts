@@ -29,7 +29,7 @@ export function openEditLines({ steps }: Steps, verbose: boolean): readonly Line
   const line = (lead: string, names: readonly string[]) =>
     names.length === 0 ? [] : [{ warning: escapeText(`${lead}: ${verbose ? names.join(', ') : shortList(names)}`) }];
   return [
-    ...line('Edited, but not in the cloud', openEditNames(steps)),
+    ...line('Open edits, which apply does not send', openEditNames(steps)),
     ...line('Access that stays for an open edit', staying),
   ];
 }

@@ -30,7 +30,7 @@ import { type Detail, type Entry, type Status, type StepEntry, wantsEverything }
 import { kindOf, MARKS, subjectOf, subjectOfChange, subjectTells, verbOf } from '../words.ts';
 import { archiveRemark } from './archive-contents.ts';
 import { preflightDetails } from './preflight.ts';
-import { recordRemark, recordWords } from './record-words.ts';
+import { EXISTS_ALREADY, recordRemark, recordSequel } from './record-words.ts';
 import { predecessorDetails, type Succession, successorDetails } from './successors.ts';
 
 const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
@@ -170,7 +170,7 @@ export function apiLeft({ change, record, diagnostics }: PlanStep): 'left enable
 export const NO_MEMBER = 'with no member to add';
 
 /** A summary counts the edits themselves, also those of a step that changes something else. */
-export const WITH_OPEN_EDIT = 'edited, but not in the cloud';
+export const WITH_OPEN_EDIT = 'has an edit that apply does not send';
 
 /** The words for a step that changes nothing, although its resource is not known to be as declared. */
 export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: PlanStep): string | null {
@@ -236,11 +236,13 @@ function unchangedWords(step: PlanStep): string {
     return step.found === 'leaves' ? 'found, and not adopted' : 'already owned, and unchanged';
   }
   const isDelete = reconcile === null;
-  const recording = record === null ? '' : `, ${recordWords(step, record)}`;
+  const doubt = doubtAbout(step);
+  const recording = record === null ? '' : recordSequel(step, record, doubt === WITH_OPEN_EDIT);
   if (staysForOthers(step)) return `stays for another stack${recording}`;
   if (apiLeft(step) !== null) return `${apiLeft(step)}${recording}`;
   if (goesWithContainer(step)) return 'deleted with its container';
-  return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'unchanged')}${recording}`;
+  if (isDelete || present === false) return `already gone${recording}`;
+  return `${doubt ?? (step.found === 'records' ? EXISTS_ALREADY : 'unchanged')}${recording}`;
 }
 
 function fieldsOf(

@@ -165,7 +165,7 @@ function pendingSentence(steps: readonly AppliedStep[]): string {
       .slice(0, 1)
       .map((one) => `${step.address} (${pendingWords(one) ?? 'in a failed state'})`),
   );
-  return named.length === 0 ? '' : escapeText(` Still open: ${named.join(', ')}.`);
+  return named.length === 0 ? '' : escapeText(` Needs attention: ${named.join(', ')}.`);
 }
 
 /** The plan showed these changes, and the report counts their steps as unchanged. */

@@ -68,7 +68,7 @@ const GROUPS: readonly (readonly [Group, string, Ink])[] = [
   ['dangerous', 'Modified dangerously: last applied → live', 'remove'],
   ['missing', 'Missing: owned, but gone', 'remove'],
   ['modified', 'Modified: last applied → live', 'change'],
-  ['open_edit', 'Edited, but not in the cloud', 'warning'],
+  ['open_edit', 'Open edits, which apply does not send', 'warning'],
   ['unchecked', 'Not read', 'warning'],
   ['untracked', 'Not adopted: live, but no stack owns it', 'change'],
   ['not_managed', 'Not created yet', 'info'],

@@ -45,7 +45,7 @@ export function recoveryView(report: RecoverReport, { names }: Partial<Detail> =
       abandoned: abandoned.length,
       kept: kept.length,
     }),
-    ...(open.length === 0 ? [] : [`${count(open.length, 'request')} still open`]),
+    ...(open.length === 0 ? [] : [count(open.length, 'unfinished request')]),
   ];
   return view({
     title: `Recovery on ${targetWords(report.target)}`,
@@ -57,7 +57,7 @@ export function recoveryView(report: RecoverReport, { names }: Partial<Detail> =
       requestList('open', open, names, ({ verdict }) => OPEN[verdict]),
     ],
     diagnostics: report.diagnostics,
-    summary: `${counts.join(', ') || 'Nothing is open'}.`,
+    summary: `${counts.join(', ') || 'No request is unfinished'}.`,
     closing: lastRowLines(report.head, names),
   });
 }
@@ -67,7 +67,7 @@ const LISTS = {
   rolled_back: { title: 'Rolled back', ink: 'remove', status: 'changes' },
   abandoned: { title: 'Abandoned', ink: 'warning', status: 'doubtful' },
   kept: { title: 'Kept', ink: 'error', status: 'failed' },
-  open: { title: 'Still open', ink: 'error', status: 'failed' },
+  open: { title: 'Unfinished', ink: 'error', status: 'failed' },
 } as const;
 
 function requestList(

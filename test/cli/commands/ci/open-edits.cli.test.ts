@@ -59,7 +59,7 @@ test('a comment that is cut to fit still names the open edit', async () => {
   edit(cwd, 'cart.yaml', 'workflow:\n', `workflow:\n${topics.join('')}`);
   edit(cwd, 'cart.yaml', 'publicRead', 'private');
   expect(await plan()).toMatchObject({ code: 0 });
-  expect(readable(comment())).toMatch(/cut to fit.*1 open edit.*not in the cloud: \S*site \(options\.predefinedAcl\)/s);
+  expect(readable(comment())).toMatch(/cut to fit.*1 open edit.*does not send: \S*site \(options\.predefinedAcl\)/s);
 });
 
 describe.each([ON_GOOGLE, ON_YANDEX])('on $name', (scene) => {

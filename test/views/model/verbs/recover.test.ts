@@ -74,15 +74,15 @@ Abandoned (1)
   network  yandex:vpc:network:f/p/s/n
       closed by hand; the resource was not read
 
-Still open (1)
+Unfinished (1)
   network  yandex:vpc:network:f/p/s/n
       the resource was not found, but the request may still take effect
       To look: yc vpc network list.
 
-4 settled, 1 rolled back, 1 abandoned, 1 request still open.
+4 settled, 1 rolled back, 1 abandoned, 1 unfinished request.
 Last log row: 7:${'b'.repeat(64)}
 `);
-    expect(renderRecovery(report(), PLAIN)).toContain('Nothing is open.');
+    expect(renderRecovery(report(), PLAIN)).toContain('No request is unfinished.');
   });
 
   it("has exactly the contract's JSON keys", () => {

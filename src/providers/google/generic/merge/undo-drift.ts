@@ -105,7 +105,7 @@ class Undoing {
     if (removal !== null) return removal;
     const places = this.#placesAlong(path, keys);
     const own = places.at(-1);
-    if (own?.path !== path) return { paths: [path], why: 'infra has no method to change this field.' };
+    if (own?.path !== path) return { paths: [path], why: "infra can't change this field." };
     if (hasArguments(own.field, value))
       return { paths: [path], why: 'The baseline has only the names of its options, and not their values.' };
     const objects = places.slice(0, -1).filter(({ declared }) => memberAt(this.#desired, declared) === undefined);
@@ -198,7 +198,7 @@ class Undoing {
   #elements(list: string, elements: readonly FormerValue[]): Reversal | Irreversible {
     const paths = pathsOf(elements);
     const place = this.#placesAlong(list).at(-1);
-    if (place?.path !== list) return { paths, why: 'infra has no method to change this list.' };
+    if (place?.path !== list) return { paths, why: "infra can't change this list." };
     if (this.#walked.omitted.some(({ path, reason }) => reason === 'login_keys' && paths.includes(path)))
       return { paths, why: "The item also has the keys of Google's own logins." };
     const { field, declared: keys } = place;

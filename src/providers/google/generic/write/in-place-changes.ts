@@ -264,15 +264,11 @@ function cannotBeConfirmed(path: string): Diagnostic {
 }
 
 function needsOtherTool(resource: Resource, path: string, decided: Decided): Diagnostic {
-  return diagnostic(
-    'UNSUPPORTED',
-    `infra has no method for this change of ${path}.`,
-    otherWays(resource, path, decided),
-  );
+  return diagnostic('UNSUPPORTED', `infra can't make this change to ${path}.`, otherWays(resource, path, decided));
 }
 
 function hasNoMethod(resource: Resource, path: string, decided: Decided): Diagnostic {
-  const detail = `infra has no method to change ${path}. Google may have one.`;
+  const detail = `infra can't change ${path}. Google's own tools may be able to.`;
   return diagnostic('UNSUPPORTED', detail, otherWays(resource, topField(path), decided));
 }
 

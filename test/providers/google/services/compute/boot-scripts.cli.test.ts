@@ -22,7 +22,7 @@ describe('a new startup script', () => {
     expect(diagnostics).toContainEqual(expect.objectContaining({ code: 'NOT_IN_EFFECT' }));
     const applied = await cloud.run(['apply', 'playbook.yaml', '--confirm', digest ?? '']);
     expectExit(applied, 0);
-    expect(applied.stdout).toContain('Still open: it (not in effect yet)');
+    expect(applied.stdout).toContain('Needs attention: it (not in effect yet)');
   });
 
   it.each([

@@ -81,5 +81,8 @@ it('shows the wider access of a private rule whose targets are cleared by their 
   cloud.write({ steps: [rule(office)], defaults: { stack: 'prod' } });
   expect((await cloud.plan('--prune')).plan.steps[0]?.dangers).toEqual(['role-gained', 'dropped-field']);
   const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
-  expect(stdout.replace(/\s+/g, ' ')).toContain('it loses its targets, and now applies to every machine');
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(
+    /Wider access \(1\): .*it loses its targets, and now applies to every machine/,
+  );
+  expect(stdout).not.toContain('Roles gained');
 });

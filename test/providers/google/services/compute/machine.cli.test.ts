@@ -139,8 +139,8 @@ it.each([
   [{ hostname: 'a.example' }, "can't be changed in place"],
   [{ disks: [boot('app-2')] }, "can't be changed in place"],
   [nics({ nicType: 'GVNIC' }), "can't be changed in place"],
-  [{ disks: [boot('app-1', 15)] }, 'no method'],
-  [{ disks: [boot(), { initializeParams: { diskSizeGb: 5 } }] }, 'no method'],
+  [{ disks: [boot('app-1', 15)] }, "infra can't"],
+  [{ disks: [boot(), { initializeParams: { diskSizeGb: 5 } }] }, "infra can't"],
 ])('blocks %j: %s', async (edit, why) => {
   const { change, diagnostics } = await (await plain()).plan(edit);
   expect([change, diagnostics[0]?.detail]).toEqual(['blocked', expect.stringContaining(why)]);

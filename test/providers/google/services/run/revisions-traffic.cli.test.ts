@@ -20,7 +20,7 @@ describe('pinned traffic', () => {
     const applied = await applyAsText(cloud);
     expectExit(applied, 0);
     expect(flat(applied)).toContain('gets no traffic, because somebody has pinned web-00001-emu');
-    expect(flat(applied)).toContain('Still open: web (waiting for somebody)');
+    expect(flat(applied)).toContain('Needs attention: web (waiting for somebody)');
     expect(flat(await cloud.drift('--stack', 'shop'))).toContain('gets no traffic');
     writeShop(cloud, web('2', { traffic }));
     expect(await codes(cloud)).toEqual([]);

@@ -22,6 +22,6 @@ it('compares a variable that is written as a boolean, beside one from a secret',
   const fromSecret = { name: 'DSN', valueSource: { secretKeyRef: { secret: 'dsn', version: 'latest' } } };
   write([webService({ name: 'IS_WORKER', value: true }, fromSecret)]);
   await applyWatched();
-  expect((await run('plan', 'playbook.yaml')).text).not.toContain('record the edited step');
+  expect((await run('plan', 'playbook.yaml')).text).not.toContain('record the edit');
   expect((await run('drift', 'playbook.yaml', '-v')).text).not.toContain('SECRET_NOT_COMPARED');
 });

@@ -89,6 +89,6 @@ it('deleting a project with billing is marked as stopping workloads', async () =
   await cloud.converge();
   cloud.write({ steps: [google('gone', 'cloudresourcemanager.projects.delete', { project_id: 'acme-web' })] });
   expect((await cloud.run(['plan', 'playbook.yaml', '--no-prune'])).stdout).toContain(
-    'Stopped services and machines (1):',
+    'Restarts, stops and outages (1):',
   );
 });
