@@ -22,7 +22,7 @@ import { changesToAccept } from './facts/baselines.ts';
 import { effectOnFound, foundAdoptedNote } from './facts/found-resources.ts';
 import { claimToReplace, newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
-import { onlyRecordsName, onlyRecordsOrder, ownFact } from './facts/step-facts.ts';
+import { onlyRecordsName, onlyRecordsOrder, ownFact, recordedSafeguard } from './facts/step-facts.ts';
 import { hasDisplacedValues, lastPlaybookValues, neverAppliedFields } from './facts/values-before-adoption.ts';
 import { emptiedFields, withoutRestoredAccess } from './intents/swaps.ts';
 import { dangersOfResets, resetsOf } from './resets.ts';
@@ -89,6 +89,7 @@ export function showStep(run: PlannedStep, readers?: FileReaders): PlanStep {
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
   if (item.verdict?.kind === 'within' && goesWithContainer(shown)) shown.container = item.verdict.container;
   if (recordsEndOfOptOut(run)) shown.endsOptOut = true;
+  if (run.record === 'protect') shown.safeguard = recordedSafeguard(run);
   if (onlyRecordsName(run)) shown.recordsName = true;
   if (onlyRecordsOrder(run)) shown.recordsOrder = true;
   if (recordsOutcome(run)) shown.recordsOutcome = true;

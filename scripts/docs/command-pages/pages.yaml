@@ -48,7 +48,7 @@ plan:
   see: "[concepts](../concepts.md), [output formats](../reference/formats.md), [deletion](../reference/deletion.md)"
   exits:
     0: The plan was made, with or without changes.
-    2: With `--detailed-exitcode`, the plan has changes or an open edit.
+    2: With `--detailed-exitcode`, the plan has changes or an open edit. A changed protection, `guard` or `authoritative` counts.
     4: null
     5: A guard or a policy refuses the plan.
     6: null

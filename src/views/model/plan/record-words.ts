@@ -36,6 +36,7 @@ function recordWords(step: PlanStep, record: RecordKind): string {
   const ofFound = found && FOUND[found];
   if (ofFound) return ofFound;
   if (endsOptOut && record === 'protect') return ENDS_OPT_OUT;
+  if (step.safeguard === 'guard' || step.safeguard === 'authoritative') return `record its changed "${step.safeguard}"`;
   if (acceptsDrift(step)) return 'accept the live values';
   const words = isOwned ? RECORDS_EDIT : RECORDS[record];
   return recordsProtection && (isOwned || record === 'rename') ? `${words} and its changed protection` : words;
