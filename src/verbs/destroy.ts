@@ -81,7 +81,9 @@ async function ensuredResources(planning: Planning, ownership: Ownership): Promi
     const { owned } = located;
     const tombstone = owned === null ? (ownership.model.tombstones.get(located.urn ?? '') ?? null) : null;
     // A resource that the log does not know is only read, by the name that its step has.
-    const urn = (owned ?? tombstone) === null ? live.resources.urnOf(item) : located.urn;
+    const named = (owned ?? tombstone) === null ? live.resources.urnOf(item) : located.urn;
+    // Only the URN with the applied title leads to the resource's id, which finds it whatever its live title is.
+    const urn = owned !== null && live.resources.newTitleOf(item)?.former.urn === owned.urn ? owned.urn : named;
     const shift = owned && (await live.whyShifted(item));
     const why = whyOtherName(item, owned) ?? (shift && !coversLoop(urns, item, ownership) ? shift : null);
     return [item.step.address, { item, urn, owned, tombstone, verdict: why && { kind: 'blocked', why } }];

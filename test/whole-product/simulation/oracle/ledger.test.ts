@@ -31,13 +31,13 @@ test("only a stack's own rename ends its record under the old name", () => {
   expect(ownedAfter('console', check('new'))).toEqual(['old']);
 });
 
-test("a step with another URN is a thing's only if it shows both its id and its name", () => {
-  const thing = check('old');
-  const isStep = (id: string, displayName: string) => {
-    const step: Partial<PlannedStep> = { urn: 'google:new', resource_id: id, input: { displayName } };
-    return new Ledger().isStepOf(thing, step as PlannedStep, []);
+test('the id that a delete shows tells its thing, and without an id the title does', () => {
+  const isStep = (id: string | null, title: string) => {
+    const urn = `google:monitoring:uptimeCheckConfigs:${title}`;
+    const step: Partial<PlannedStep> = { urn, change: 'delete', resource_id: id, input: { displayName: title } };
+    return new Ledger().isStepOf(check('old'), step as PlannedStep, []);
   };
-  expect(isStep(ID, 'old')).toBe(true);
-  expect(isStep(ID, 'new')).toBe(false);
-  expect(isStep(`${ID}0`, 'old')).toBe(false);
+  expect([isStep(ID, 'old'), isStep(ID, 'new')]).toEqual([true, true]);
+  expect([isStep(`${ID}0`, 'old'), isStep(`${ID}0`, 'new')]).toEqual([false, false]);
+  expect([isStep(null, 'old'), isStep(null, 'new')]).toEqual([true, false]);
 });

@@ -202,12 +202,13 @@ export class Ledger {
 
   isStepOf(
     thing: Thing,
-    { address, urn, resource_id, input, diff }: PlannedStep,
+    { address, urn, resource_id, input, change }: PlannedStep,
     declared: readonly Declared[],
   ): boolean {
-    // Until a rename is applied, its update or a destroy has the new name's URN, and shows the live id and name.
-    const shownNames = [valueAt(input, 'displayName'), valueAt(diff, 'displayName.actual')];
-    if (thing.key.endsWith(`/${resource_id}`) && shownNames.includes(thing.name)) return true;
+    // Anybody can change a title, or give it to another thing. A step that shows no id is still judged by its title.
+    const isTitled = valueAt(input, 'displayName') !== undefined;
+    if (isTitled && thing.key.endsWith(`/${resource_id}`)) return true;
+    if (isTitled && change === 'delete' && isSiblingOf(thing, resource_id)) return false;
     const label = labelOf(thing);
     const namesIt = (one: Declared) => declaredLabel(one) === label || one.step['resource_id'] === thing.key;
     return this.mayName(urn, label) || declared.some((one) => one.address === address && namesIt(one));
@@ -476,4 +477,10 @@ function sentBefore(act: Exchange, all: readonly Exchange[]): Exchange[] {
   const at = all.indexOf(act);
   const raced = act.isRace === true ? all.slice(at).find(({ by }) => by === 'infra') : undefined;
   return [...all.slice(0, at), ...(raced?.fate === 'answered' ? [raced] : [])];
+}
+
+/** Whether the thing is in the collection of that id, and has another id there. */
+function isSiblingOf({ key }: Thing, id: string | null): boolean {
+  const parentOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
+  return id?.includes('/') === true && !key.endsWith(`/${id}`) && parentOf(key).endsWith(`/${parentOf(id)}`);
 }

@@ -209,7 +209,8 @@ async function byLoggedId(resource: Resource, target: Target, reads: Reads): Pro
   // Versions have the same fields, so only the id tells them apart.
   if (resource.name === '' && resourceId !== null && isMadeByRevision(resource.rules))
     return lookUp(resource, reads, resourceId);
-  const isOfFact = history !== undefined && recorded === undefined && resourceId !== null;
+  const isOfLog = target.purpose === 'delete' || (history !== undefined && recorded === undefined);
+  const isOfFact = isOfLog && resourceId !== null;
   if (!isOfFact || resource.name !== '' || resource.isFoundByFact) return null;
   const listed = await listResources(resource, reads);
   const isListed = listed.kind === 'ok' && ListIndex.of(listed.value, resource).named(resourceId).length > 0;
