@@ -1,14 +1,15 @@
-// Stacks are isolated: a write to another stack's resource is a danger, and `exclusive` in infra.yaml refuses it.
+// Stacks are isolated: a write to another stack's resource is refused. Where it is allowed, it is a danger.
 
 import { quoteArgument, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
+import { isOfNoetl } from '../core/steps/step.ts';
 import { stackWords } from '../ownership/claims.ts';
 import type { PlanContext } from './context.ts';
 import type { DangerContext } from './dangers/step-dangers.ts';
 import { contentsOf } from './deletion/held-deletes.ts';
-import { otherClaims, ownEntry } from './facts/log-entries.ts';
+import { hasOwnClaim, otherClaims, ownEntry } from './facts/log-entries.ts';
 import type { DecidedStep, StepRun } from './step-run.ts';
 
 /** Whether stacks may share the step's resource: a grant, an enabled API or a service identity, whose name is fixed. */
@@ -49,24 +50,38 @@ export function reachedStacks(run: DecidedStep): DangerContext['otherStacks'] {
   return { own: stacksOf(otherClaims(run)), contents: stacksOf(run.otherContents) };
 }
 
+type Setting = Pick<PlanContext, 'ports' | 'prepared'>;
+
+/** Whether the step must leave other stacks' resources alone. Without `exclusive`, NoETL's playbooks need not. */
+function isIsolated({ ports, prepared }: Setting, run: DecidedStep): boolean {
+  return ports.exclusive ?? !isOfNoetl([prepared.playbook], run.item);
+}
+
+/** Whether the step must not share its own resource. Without `exclusive`, a stack that claims it already goes on. */
+export function isExclusive(setting: Setting, run: DecidedStep): boolean {
+  return setting.ports.exclusive ?? (isIsolated(setting, run) && !hasOwnClaim(run));
+}
+
 /**
- * The `NOT_OURS` error under `exclusive`, for a step that would write or claim another stack's resource. A second
- * claim would block the owner's own next update. `takeOver` has the stacks of `--take-over`.
+ * The `NOT_OURS` error for a step that would write or claim another stack's resource. Even a claim without a write is
+ * refused, because the stack's next edit would reach the resource.
  */
-export function whyNotExclusive(run: StepRun, takeOver: readonly string[]): readonly Diagnostic[] {
+export function whyNotExclusive(run: StepRun, setting: Setting): readonly Diagnostic[] {
   if (run.kind === 'read') return [];
+  const { takeOver } = setting.prepared.options;
   const isStaying = (claim: Owned) => !takeOver.includes(claim.stack) && !run.takenClaims.includes(claim);
   const reaches = (hasPendingWrite(run) || claimsWithoutWrite(run)) && !(run.kind === 'ensure' && isShareable(run));
+  const flagFor = ({ stack }: Owned) => `--take-over ${quoteArgument(stack)}`;
   const claims = reaches ? otherClaims(run).filter(isStaying) : [];
-  const contents = run.otherContents.filter(isStaying);
-  const [first] = [...claims, ...contents];
-  if (first === undefined) return [];
-  const flag = `--take-over ${quoteArgument(first.stack)}`;
-  const rule = 'and infra.yaml has exclusive: true.';
-  if (claims.length > 0) {
-    const hint = `Check this stack's values, or read the resource with a describe step. To move it to this stack, plan with ${flag}.`;
-    return [diagnostic('NOT_OURS', `It belongs to ${stackWords(claims)}, ${rule}`, { hint })];
+  if (claims[0] !== undefined && isExclusive(setting, run)) {
+    const mayShare = setting.ports.exclusive === undefined && run.kind === 'ensure';
+    const sharing = mayShare ? ' To let stacks share resources, write exclusive: false in infra.yaml.' : '';
+    const hint = `Check this stack's values, or read the resource with a describe step. To move it to this stack, plan with ${flagFor(claims[0])}.${sharing}`;
+    return [diagnostic('NOT_OURS', `It belongs to ${stackWords(claims)}.`, { hint })];
   }
-  const detail = sentence`It contains ${resourceList(contents.map(({ urn }) => urn))} of ${stackWords(contents)}, ${rule}`;
-  return [diagnostic('NOT_OURS', detail, { hint: `Remove those in their own stack first, or plan with ${flag}.` })];
+  const contents = run.otherContents.filter(isStaying);
+  if (contents[0] === undefined || !isIsolated(setting, run)) return [];
+  const detail = sentence`It contains ${resourceList(contents.map(({ urn }) => urn))} of ${stackWords(contents)}.`;
+  const hint = `Remove those in their own stack first, or plan with ${flagFor(contents[0])}.`;
+  return [diagnostic('NOT_OURS', detail, { hint })];
 }

@@ -14,6 +14,7 @@ const driftOfStack = (cloud: Cloud, stack: string) => cloud.json('drift', 'playb
 
 async function contested(): Promise<Cloud> {
   const cloud = await openProject();
+  cloud.letStacksShare();
   for (const stack of ['prod', 'dev']) await applySteps(cloud, topic(stack), { stack });
   return cloud;
 }
@@ -63,6 +64,7 @@ test("the maker's destroy leaves the resource to the other stack, which then del
 
 test("a claimant's default protection outranks the other's protect: false", async () => {
   const cloud = await openProject();
+  cloud.letStacksShare();
   await applySteps(cloud, bucket(), { stack: 'prod' });
   await applySteps(cloud, bucket({ protect: false }), { stack: 'dev' });
   expectExit(await destroyed(cloud, 'prod', bucket()), 0);
@@ -111,7 +113,11 @@ test("the making passes to a stack that has the resource under the project's num
 test('through a shared store, the last of two stacks deletes the resource, each run on a fresh machine', async () => {
   const [cloud, store] = [await startCloud(), await startCloud()];
   const variables = { INFRA_EVENTLOG: `gs://${BUCKET}/team`, STORAGE_EMULATOR_HOST: store.url };
-  const fresh = (stack: string) => machine(cloud, variables, [teamTopic('orders')], stack);
+  const fresh = (stack: string) => {
+    const own = machine(cloud, variables, [teamTopic('orders')], stack);
+    own.letStacksShare();
+    return own;
+  };
   const destroy = async (stack: string) => {
     const { digest } = (await fresh(stack).run('destroy', 'p.yaml')).json;
     const { code, text } = await fresh(stack).run('destroy', 'p.yaml', '--confirm', digest);

@@ -13,6 +13,7 @@ function bucketIn(location: string) {
 
 it("the hint for replacing another stack's resource leads past the edit that blocks the take-over", async () => {
   const stacks = await openStacks();
+  stacks.cloud.letStacksShare();
   stacks.writeWorkflow([bucketIn('EU')]);
   for (const stack of ['prod', 'dev']) await stacks.confirmFlat(`apply --stack ${stack}`);
   stacks.writeWorkflow([bucketIn('US')]);

@@ -5,6 +5,7 @@ import { applySteps, openProject, PROJECT } from '../support/cloud/resources.ts'
 import { FOLDER, openYcCloudInside } from '../support/cloud/yandex.ts';
 
 const EXCLUSIVE = 'exclusive: true\n';
+const SHARING = 'exclusive: false\n';
 const topic = (tier: string) =>
   google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/a`, labels: { tier } });
 
@@ -17,7 +18,7 @@ async function besideAlpha(steps: readonly Step[], config = '', ofAlpha = [topic
 }
 
 it("shows an update of another stack's resource as a danger, and names the stack in each summary", async () => {
-  const cloud = await besideAlpha([topic('small')]);
+  const cloud = await besideAlpha([topic('small')], SHARING);
   const { plan } = await cloud.plan();
   expect(plan).toMatchObject({ other_stacks: ['alpha'], steps: [{ change: 'update', dangers: ['other-stack'] }] });
   for (const format of ['human', 'markdown', 'html', 'github', 'sarif', 'junit']) {
@@ -28,8 +29,8 @@ it("shows an update of another stack's resource as a danger, and names the stack
   expect(stdout).toContain('It changed resources of stack "alpha".');
 });
 
-it.each(['small', 'large'])('blocks a step with the tier %s under exclusive, until --take-over', async (tier) => {
-  const cloud = await besideAlpha([topic(tier)], EXCLUSIVE);
+it.each(['small', 'large'])('blocks a step with the tier %s by default, until --take-over', async (tier) => {
+  const cloud = await besideAlpha([topic(tier)]);
   const step = stepAt((await cloud.plan()).plan, 'topic');
   expect([step.change, codesOf(step.diagnostics)]).toEqual(['blocked', ['NOT_OURS']]);
   expect(step.diagnostics[0]?.hint).toContain('--take-over alpha');
@@ -38,9 +39,44 @@ it.each(['small', 'large'])('blocks a step with the tier %s under exclusive, unt
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update', dangers: [] }]);
 });
 
-it('keeps the isolation of the protected branch', async () => {
+it('lets a co-owner go on without the line that let it in, but not under exclusive: true', async () => {
+  const cloud = await besideAlpha([topic('large')]);
+  const { hint } = stepAt((await cloud.plan()).plan, 'topic').diagnostics[0] ?? {};
+  cloud.writeText('infra.yaml', /write (.*) in infra\.yaml/.exec(hint ?? '')?.[1] ?? '');
+  await cloud.applied();
+  cloud.writeText('infra.yaml', '');
+  cloud.write({ steps: [topic('small')], defaults: { stack: 'beta' } });
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update', dangers: ['other-stack'] }]);
+  cloud.writeText('infra.yaml', EXCLUSIVE);
+  const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'topic');
+  expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.not.stringContaining('exclusive')]);
+});
+
+it("lets NoETL's playbook claim it, but not under exclusive: true", async () => {
   const cloud = await besideAlpha([topic('small')]);
-  cloud.writeText('main/infra.yaml', EXCLUSIVE);
+  cloud.switchToNoetl();
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update' }]);
+  cloud.writeText('infra.yaml', EXCLUSIVE);
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'blocked' }]);
+});
+
+it('refuses one run in which two stacks would first claim a resource, until exclusive: false', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [topic('large')] });
+  const stacks = 'playbooks: [playbook.yaml]\nstacks: { alpha: {}, beta: {} }\n';
+  cloud.writeText('infra.yaml', stacks);
+  expect((await cloud.fail(['plan', '--all'])).failure.diagnostics).toMatchObject([
+    { code: 'DUPLICATE_URN', hint: expect.stringContaining('exclusive: false') },
+  ]);
+  cloud.writeText('infra.yaml', SHARING + stacks);
+  await cloud.confirm('apply --all');
+  cloud.writeText('infra.yaml', stacks);
+  expectExit(await cloud.run(['plan', '--all', '--detailed-exitcode']), 0);
+});
+
+it.each([EXCLUSIVE, ''])('keeps the isolation of a protected branch with %j', async (config) => {
+  const cloud = await besideAlpha([topic('small')], SHARING);
+  cloud.writeText('main/infra.yaml', config);
   expect((await cloud.plan('--rules-from', 'main/infra.yaml')).plan.summary.blocked).toBe(1);
 });
 
@@ -54,7 +90,7 @@ it('shows the delete of a taken resource as a danger', async () => {
   expect(plan.steps).toMatchObject([{ change: 'delete', dangers: ['deletion', 'other-stack'] }]);
 });
 
-it('lets stacks share grants and APIs, and add to a perimeter', async () => {
+it.each([EXCLUSIVE, ''])('lets stacks share grants and APIs, and add to a perimeter, with %j', async (config) => {
   const shared = [
     enable('api', { project_id: 'acme-logs', service: 'pubsub.googleapis.com' }),
     grant('view', { project_id: 'acme-logs', role: 'roles/browser', member: 'user:ann@acme.example' }),
@@ -62,7 +98,7 @@ it('lets stacks share grants and APIs, and add to a perimeter', async () => {
   const policy = google('policy', 'accesscontextmanager.accessPolicies.ensure', { parent: ORG, title: 'default' });
   const kind = 'accesscontextmanager.accessPolicies.servicePerimeters';
   const input = { policy: '{{ steps.policy.resource.name }}', name: 'prod', title: 'Production' };
-  const cloud = await besideAlpha(shared, EXCLUSIVE, [...shared, policy, google('wall', `${kind}.ensure`, input)]);
+  const cloud = await besideAlpha(shared, config, [...shared, policy, google('wall', `${kind}.ensure`, input)]);
   const perimeter = /accessPolicies\/\d+\/servicePerimeters\/prod/.exec(JSON.stringify(cloud.rows))?.[0];
   const member = google('member', `${kind}.resources.ensure`, { perimeter, resource: PROJECT });
   const { plan } = await applySteps(cloud, [...shared, member], { stack: 'beta' });
@@ -99,8 +135,9 @@ it('holds on Yandex Cloud', async () => {
   write('alpha', '203.0.113.1');
   await cloud.applied();
   write('beta', '203.0.113.2');
+  cloud.writeText('infra.yaml', SHARING);
   expect((await cloud.plan()).plan).toMatchObject({ other_stacks: ['alpha'], steps: [{ change: 'update' }] });
-  cloud.writeText('infra.yaml', EXCLUSIVE);
+  cloud.writeText('infra.yaml', '');
   expect(codesOf(stepAt((await cloud.plan()).plan, 'www').diagnostics)).toEqual(['NOT_OURS']);
   const { plan } = await cloud.plan('--take-over', 'alpha');
   expectExit(await cloud.apply(plan.digest, '--take-over', 'alpha'), 0);
@@ -159,14 +196,11 @@ it("lets --all build and destroy a team's project inside another stack's perimet
 it("does not claim another stack's resource by a name that only the apply knows", async () => {
   const pointer = { name: `${PROJECT}/topics/pointer` };
   const name = `${PROJECT}/topics/{{ steps.read.resource.labels.to }}`;
-  const cloud = await besideAlpha(
-    [
-      google('pointer', 'pubsub.topics.ensure', { ...pointer, labels: { to: 'a' } }),
-      google('read', 'pubsub.topics.describe', pointer),
-      google('topic', 'pubsub.topics.ensure', { name, labels: { tier: 'large' } }),
-    ],
-    EXCLUSIVE,
-  );
+  const cloud = await besideAlpha([
+    google('pointer', 'pubsub.topics.ensure', { ...pointer, labels: { to: 'a' } }),
+    google('read', 'pubsub.topics.describe', pointer),
+    google('topic', 'pubsub.topics.ensure', { name, labels: { tier: 'large' } }),
+  ]);
   const applied = await cloud.converge();
   expectExit(applied, 5);
   expect(applied.stdout).toContain('NOT_OURS');

@@ -189,10 +189,10 @@ function exclusiveConfig(jobFolder: string, { file, project }: Configuration): s
       "--changed-from needs infra.yaml inside the job's folder.",
       "run the job at the repository's root",
     );
-  if (project?.isExclusive) return relative(jobFolder, file);
+  if (project?.exclusive !== false) return relative(jobFolder, file);
   const detail =
-    '--changed-from needs exclusive: true in infra.yaml. Without it, a changed stack could overwrite the resources of one that is not planned.';
-  throw failure('CONFIG_INVALID', detail, 'add the line exclusive: true');
+    "--changed-from can't be used with exclusive: false in infra.yaml. A changed stack could overwrite the resources of one that is not planned.";
+  throw failure('CONFIG_INVALID', detail, 'remove the line exclusive: false');
 }
 
 function differenceOf(stack: string, from: Checkout, to: Checkout, path: string): StackDifference | null {

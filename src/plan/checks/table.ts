@@ -103,10 +103,7 @@ export const CHECKS: Readonly<Record<string, AnyCheck>> = {
   }),
   oldKey: check({ on: ['update', 'delete'], waived: BY_THE_PLAN, judge: judgeOldKeys }),
   ephemeral: check({ on: ['delete', 'claim'], judge: whyTouchesOtherStack }),
-  exclusive: check({
-    on: ['delete', 'claim'],
-    judge: (run, { ports, prepared }) => (ports.isExclusive ? whyNotExclusive(run, prepared.options.takeOver) : []),
-  }),
+  exclusive: check({ on: ['delete', 'claim'], judge: whyNotExclusive }),
   logStorage: check({
     on: ['delete'],
     waived: { beforeWrite: 'The log does not move during a run.' },

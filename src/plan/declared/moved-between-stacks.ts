@@ -4,7 +4,7 @@
 import { unlessPruning } from '../../core/advised-edits.ts';
 import { advice, infra, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
@@ -14,10 +14,10 @@ import { isTargeted } from '../../ownership/identity/target-selection.ts';
 import type { Planning } from '../context.ts';
 import type { VerbOptions } from '../engine-ports.ts';
 import { isInEphemeralStack } from '../facts/creation-keys.ts';
-import { entriesOfStep, otherClaims } from '../facts/log-entries.ts';
+import { hasOwnClaim, otherClaims } from '../facts/log-entries.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
-import { isShareable } from '../stack-isolation.ts';
+import { isExclusive, isShareable } from '../stack-isolation.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
 import { declaredByListedStacks, hasLeftListedStack, listedDeleteStep } from './in-other-stacks.ts';
 import { stackOf } from './in-own-stack.ts';
@@ -47,8 +47,7 @@ function isHandedOver(context: Planning, run: DecidedStep, claim: Owned): boolea
  * shares the resource, and the other stack's prune gives its own claim up.
  */
 function mayMoveTo(run: DecidedStep): boolean {
-  const claims = entriesOfStep(run).flatMap(claimsOn);
-  return !isInEphemeralStack(run) && !claims.some(({ stack }) => stack === run.stack);
+  return !isInEphemeralStack(run) && !hasOwnClaim(run);
 }
 
 /**
@@ -94,11 +93,12 @@ export async function remarking(context: Planning, run: StepRun): Promise<Prepar
  * resource meanwhile. Null for any other step.
  */
 export async function awaitedOffer(context: Planning, run: DecidedStep): Promise<AwaitedOffer | null> {
-  const mayShare = context.ports.isExclusive ? isShareable(run) : run.item.declaration.movedId === undefined;
-  if (run.kind !== 'ensure' || run.change === 'blocked' || run.item.held !== null || mayShare) return null;
+  if (run.kind !== 'ensure' || run.change === 'blocked' || run.item.held !== null) return null;
   const claims = otherClaims(run).filter((claim) => !run.takenClaims.includes(claim));
   const [first] = claims;
   if (first === undefined || !mayMoveTo(run)) return null;
+  const mayShare = isExclusive(context, run) ? isShareable(run) : run.item.declaration.movedId === undefined;
+  if (mayShare) return null;
   for (const claim of claims) if (!(await hasLeftItsStack(context, claim))) return null;
   const both = infra('plan', '--stacks', `${first.stack},${run.stack}`, '--prune');
   const detail = `It still belongs to ${stackWords(claims)}, which no longer declares it.`;

@@ -14,7 +14,7 @@ import type { Planning } from '../context.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { prunesUndeclared, withoutSteps } from '../prepare/prepare.ts';
-import { isShareable } from '../stack-isolation.ts';
+import { isExclusive, isShareable } from '../stack-isolation.ts';
 import type { StepRun } from '../step-run.ts';
 import { StackDeclarations } from './in-own-stack.ts';
 import { recordedBy } from './undeclared-resources.ts';
@@ -28,13 +28,13 @@ export function seenByStack(ownership: Ownership, stack: string): Ownership {
 
 /**
  * Whether two steps may both manage their resource. Those of two stacks must ask for the same values, or each apply would
- * undo the other's. Under `exclusive`, only grants and APIs are shared.
+ * undo the other's. If either step is exclusive, only grants and APIs are shared.
  */
-export function mayShare(run: StepRun, other: StepRun, isExclusive: boolean): boolean {
+export function mayShare(planning: Planning, run: StepRun, other: StepRun): boolean {
   if (run.kind !== other.kind) return false;
   if (run.item.step.selectedStack === other.item.step.selectedStack) return coincide(run, other);
   if (run.kind !== 'ensure' || isShareable(run)) return run.kind === 'ensure';
-  return !isExclusive && jsonEquals(run.declared, other.declared);
+  return ![run, other].some((one) => isExclusive(planning, one)) && jsonEquals(run.declared, other.declared);
 }
 
 /**

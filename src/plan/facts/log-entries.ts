@@ -58,6 +58,13 @@ export function otherClaims(run: DecidedStep): readonly Owned[] {
     .filter(({ stack }) => stack !== run.stack);
 }
 
+/** Whether the step's stack claims the step's resource, alone or beside others. */
+export function hasOwnClaim(run: DecidedStep): boolean {
+  return entriesOfStep(run)
+    .flatMap(claimsOn)
+    .some(({ stack }) => stack === run.stack);
+}
+
 export function entriesOfStep(run: DecidedStep): readonly Owned[] {
   const { urn, desired, liveId } = run;
   return urn === null ? [] : entriesOf(run, { urn, desired, resource_id: liveId });

@@ -43,7 +43,8 @@ function asManaged({ item, urn, desired }: StepRun, ownership: Ownership) {
 }
 
 /** Lets several steps for one resource run one after the other, if they may share it. */
-export function orderSharedSteps({ own, graph, context: { ownership, prepared, ports } }: PlanDraft): void {
+export function orderSharedSteps({ own, graph, context }: PlanDraft): void {
+  const { ownership, prepared, ports } = context;
   const stacks = [...(prepared.playbook.selectedStacks ?? [])];
   const runs = own.filter(({ item }) => item.held === null);
   const hasEnvironments = stacks.some((stack) => ports.earlierStacks?.(stack).length);
@@ -55,8 +56,7 @@ export function orderSharedSteps({ own, graph, context: { ownership, prepared, p
     const name = urn ?? futureUrn;
     if (name === null) continue;
     const earlier = sharing.get(name) ?? [];
-    if (earlier.every((other) => mayShare(run, other, ports.isExclusive === true)))
-      sharing.set(name, [...earlier, run]);
+    if (earlier.every((other) => mayShare(context, run, other))) sharing.set(name, [...earlier, run]);
   }
   for (const sharers of [...sharing.values()].filter(({ length }) => length > 1)) {
     let previous: StepRun | undefined;

@@ -43,6 +43,9 @@ interface Managed {
   readonly futureUrn?: string | null;
 }
 
+const WAY_TO_SHARE =
+  "Check each stack's values. Two stacks can share it if both declare the same, and infra.yaml has exclusive: false.";
+
 /** An error for each step that manages the same resource as an earlier step. Held steps don't count. */
 export function duplicateUrns(steps: readonly Managed[]): readonly Diagnostic[] {
   const first = new Map<string, Step>();
@@ -54,7 +57,8 @@ export function duplicateUrns(steps: readonly Managed[]): readonly Diagnostic[] 
     if (other === undefined) first.set(name, step);
     else {
       const detail = `${other.address} at ${positionText(other.source)} and ${step.address} at ${positionText(step.source)} both manage ${nameInUrn(name) || name}. Keep one, or hold one with dry_run: true.`;
-      found.push(diagnostic('DUPLICATE_URN', detail, { address: step.address, urn, source: step.source }));
+      const hint = other.selectedStack === step.selectedStack ? null : WAY_TO_SHARE;
+      found.push(diagnostic('DUPLICATE_URN', detail, { address: step.address, urn, source: step.source, hint }));
     }
   }
   return found;

@@ -45,8 +45,8 @@ export interface ProjectConfig extends StackLayout {
   readonly folder: string;
   readonly playbooks: readonly string[];
   readonly stack: string | null;
-  /** No stack changes or claims another stack's resource without `--take-over`. */
-  readonly isExclusive: boolean;
+  /** No stack changes or claims another stack's resource without `--take-over`. Null if it is not written. */
+  readonly exclusive: boolean | null;
   readonly defaults: MapNode | null;
   readonly guard: GuardLevel | null;
   readonly ignore: readonly DriftIgnore[];
@@ -133,7 +133,10 @@ export const PROJECT_KEYS = {
     ENVIRONMENTS,
     'Groups of stacks, in an order: `{ prod: { stacks: ["prod-*"], after: [staging] } }`.',
   ),
-  exclusive: optional(SWITCH, "`true`: no stack changes another stack's resource without `--take-over`."),
+  exclusive: optional(
+    SWITCH,
+    "`false`: a stack may claim another stack's resource. `true`: not even a co-owner may change it.",
+  ),
   defaults: optional(MAPPING, 'Tool keys for every playbook, except `auth` and `endpoint`.'),
   ignore: optional(IGNORES, 'Drift to ignore: `[{ urn, field, reason, until }]`.'),
   policies: optional(GLOBS, 'The rules that no write may break: `[infra/baseline, policies/*.yaml]`.'),
@@ -169,7 +172,7 @@ export async function parseProjectConfig(
     playbooks: file.setting('playbooks') ?? [],
     stack,
     ...layout,
-    isExclusive: file.setting('exclusive') ?? false,
+    exclusive: file.setting('exclusive'),
     defaults: readDefaults(file),
     ignore,
     ignoreLength: child(file.root, 'ignore') === null ? undefined : ignore.length,

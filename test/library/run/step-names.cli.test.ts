@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { runInfra } from '../../support/program/cli-host.ts';
@@ -48,6 +48,7 @@ it('never chooses between the resources of one name', async () => {
 
 it("gives up the named stack's claim on a shared resource", async () => {
   writeFileSync(join(cwd, 'p.yaml'), PLAYBOOK.replace('{{ infra.stack }}', 'dev'));
+  appendFileSync(join(cwd, 'infra.yaml'), 'exclusive: false\n');
   await apply('prod');
   expect((await infra('forget', 'dev:orders')).stdout).toContain('--stack dev');
 });

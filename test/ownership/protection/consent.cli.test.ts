@@ -378,6 +378,7 @@ describe('protect: false that is not applied', () => {
 
 it("an old protect: false does not end a former co-owner's protection, but unprotect does", async () => {
   const cloud = await openProjectWith([bucket()], { stack: 'dev' });
+  cloud.letStacksShare();
   await applySteps(cloud, [bucket(FREE)]);
   cloud.declare([bucket()], { stack: 'dev' });
   await confirmRemoval(cloud, 'destroy', 'playbook.yaml');

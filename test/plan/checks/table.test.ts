@@ -66,7 +66,7 @@ function inPreview(steps: Case['steps']): Case['steps'] {
 
 function underExclusive(steps: Case['steps']): Case['steps'] {
   return (scene) => {
-    scene.settings = { isExclusive: true };
+    scene.settings = { exclusive: true };
     return steps(scene);
   };
 }
@@ -277,11 +277,16 @@ const CASES: readonly Case[] = [
     says: /stopped: .* an ephemeral stack never/,
     steps: inPreview(lateNameOfTheirs),
   },
-  { row: 'exclusive', at: WHEN_PLANNED, says: /stopped: .* exclusive: true/, steps: underExclusive(claimOfTheirs) },
+  {
+    row: 'exclusive',
+    at: WHEN_PLANNED,
+    says: /stopped: .*belongs to stack "other"/,
+    steps: underExclusive(claimOfTheirs),
+  },
   {
     row: 'exclusive',
     at: ['beforeWrite'],
-    says: /stopped: .* exclusive: true/,
+    says: /stopped: .*belongs to stack "other"/,
     steps: underExclusive(lateNameOfTheirs),
   },
   {

@@ -68,6 +68,7 @@ describe('a key that exists', () => {
 
   it('of another stack is rotated after the command that the hint names', async () => {
     const cloud = await openProject();
+    cloud.letStacksShare();
     cloud.write({ steps: storedKey(1), defaults: { stack: 'prod' } });
     await cloud.applied();
     const old = keyInSecret(cloud);

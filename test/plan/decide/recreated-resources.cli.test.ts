@@ -94,6 +94,7 @@ test('a service that the stack found is deleted under --include-found', async ()
 
 test('a delete step that meets a namesake names the forget of each stack that claims the old resource', async () => {
   const stacks = await openWeb();
+  stacks.cloud.letStacksShare();
   await stacks.confirmFlat('apply --stack prod');
   await makeAgain(stacks);
   stacks.writeWorkflow([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);

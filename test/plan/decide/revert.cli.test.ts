@@ -87,6 +87,7 @@ test('--target, ignore and a held step each keep a field out', async () => {
 
 test("another stack's resource stays, and so does its field of a shared resource", async () => {
   const cloud = await shop();
+  cloud.letStacksShare();
   await applySteps(cloud, [ssh({ priority: 1000 })], { stack: 'other' });
   await patchFirewall(cloud, { disabled: true, priority: 900 });
   cloud.write({ steps: [ssh()], defaults: { stack: 'third' } });

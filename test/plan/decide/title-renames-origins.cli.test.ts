@@ -31,6 +31,7 @@ const makeOutside = (cloud: Cloud, displayName: string) =>
   cloud.outOfBand('POST', ALERTS, { displayName, combiner: 'OR' }, 'monitoring');
 
 async function apply(cloud: Cloud, step: Step, stack = 'prod', ...flags: readonly string[]) {
+  if (stack !== 'prod') cloud.letStacksShare();
   cloud.declare([step], { stack });
   await cloud.applied(...flags);
 }

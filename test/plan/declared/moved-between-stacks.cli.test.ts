@@ -91,9 +91,9 @@ describe('a resource whose step has moved to another stack', () => {
   });
 
   test.each([
-    ['one run', 'exclusive: true', ['--all --prune']],
+    ['one run', '', ['--all --prune']],
     ['two runs', 'exclusive: true', ['--stack old --prune', '--stack new']],
-    ['two runs, the new stack first', '', ['--stack new', '--stack old --prune']],
+    ['two runs, the new stack first', 'exclusive: false', ['--stack new', '--stack old --prune']],
   ])('loses the label that left its step on the way, in %s', async (_, top, runs) => {
     const stacks = await afterMoving([topicNamed('jobs', 'jobs', { labels: { tier: 'gold', team: 'shop' } })]);
     list(stacks, undefined, top);
@@ -219,7 +219,7 @@ describe('a resource whose step has moved to another stack', () => {
 
   test('is only given up once the other stack claims it', async () => {
     const stacks = await afterMoving();
-    list(stacks, undefined, '');
+    list(stacks, undefined, 'exclusive: false');
     await stacks.confirmFlat('apply --stack new');
     const { steps } = await stacks.cloud.json('plan --stack old --prune');
     expect(steps).toContainEqual(expect.objectContaining({ record: 'release' }));
@@ -238,7 +238,7 @@ describe('a resource whose step has moved to another stack', () => {
 
   test('stays under --all, also for a deferred stack', async () => {
     const stacks = await afterMoving();
-    list(stacks, 'new: { playbooks: [new.yaml], needs: [old] }', '');
+    list(stacks, 'new: { playbooks: [new.yaml], needs: [old] }', 'exclusive: false');
     expect((await prune(stacks, '--all')).deletes).toBe(0);
     const input = { display_name: 'teams', parent: ORG };
     const folder = { step: 'folder', action: 'google.cloudresourcemanager.folders.ensure', input };

@@ -16,7 +16,9 @@ const GRANT = {
 
 test('stacks share an API, a grant and a topic as they would alone', async () => {
   const app = [API, GRANT, { ...OF_ORG, step: 'shared' }];
-  const [together, alone] = [await openOrgAndApp(app, [FOLDER]), await openOrganisation(app)];
+  const [together, alone] = [await openOrganisation(app), await openOrganisation(app)];
+  for (const { cloud } of [together, alone]) cloud.letStacksShare();
+  await together.confirmFlat('apply --all');
   for (const stack of ['org', 'dev', 'prod']) await alone.confirmFlat(`apply --stack ${stack}`);
   expect(factsOf(together)).toEqual(factsOf(alone));
   for (const selection of ['--all', '--stack dev', '--stack prod'])
@@ -47,5 +49,6 @@ test('two stacks that want different values for one resource are refused', async
   const stacks = await openOrganisation([
     { ...OF_ORG, input: { ...OF_ORG.input, labels: { of: '{{ infra.stack }}' } } },
   ]);
+  stacks.cloud.letStacksShare();
   expect(await stacks.runFlat('plan --all')).toMatchObject(ended(3, 'DUPLICATE_URN'));
 });

@@ -107,7 +107,8 @@ it('is held by a content that another playbook of the stack declares', async () 
 });
 
 it.each([
-  [{ protect: true }, '', 'delete, held'],
+  [{ protect: true }, 'exclusive: false\n', 'delete, held'],
+  [{}, '', 'blocked'],
   [{}, 'exclusive: true\n', 'blocked'],
 ])("is stopped by another stack's content with %j %s", async (keys, config, stopped) => {
   const cloud = await openProjectWith([instance, user]);

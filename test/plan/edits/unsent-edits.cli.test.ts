@@ -58,6 +58,7 @@ describe('protection', () => {
 
   it("of another stack is not this step's edit", async () => {
     const cloud = await edited([topic({}, { protect: true })], [topic()]);
+    cloud.letStacksShare();
     cloud.write({ steps: [topic()], defaults: { stack: 'dev' } });
     expect(await named(cloud)).toEqual([]);
     await cloud.applied();

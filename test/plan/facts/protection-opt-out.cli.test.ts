@@ -58,6 +58,7 @@ describe('a step that is applied without its protect: false', () => {
 
   it("leaves another stack's protect: true on a shared resource", async () => {
     const stacks = await openStacks();
+    stacks.cloud.letStacksShare();
     const shared = (keys: object) => [topic('shared', keys), bucketOfStack()];
     for (const [stack, keys] of [
       ['prod', { protect: true }],

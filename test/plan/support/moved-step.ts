@@ -6,7 +6,7 @@ export const JOBS = topicNamed('jobs', 'jobs');
 export const REST = topicNamed('rest', 'rest');
 export const DECLARED = 'declared by stack "new" (step jobs)';
 
-export function list({ cloud }: Stacks, entry = 'new: { playbooks: [new.yaml] }', top = 'exclusive: true'): void {
+export function list({ cloud }: Stacks, entry = 'new: { playbooks: [new.yaml] }', top = ''): void {
   cloud.writeText('infra.yaml', `${top}\nstacks:\n  old: { playbooks: [old.yaml] }\n  ${entry}\n`);
 }
 

@@ -8,8 +8,7 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { type CiEvent, FakeForge, FORGE_TOKEN, type ForgeKind } from './forge.ts';
 import { edit, planAndApply } from './repository.ts';
 
-export const CONFIG = `exclusive: true
-environments:
+export const CONFIG = `environments:
   dev: { stacks: ["dev-*"] }
   prod: { stacks: ["prod-*"], after: [dev] }
 stacks:

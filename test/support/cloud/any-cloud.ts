@@ -65,6 +65,12 @@ export abstract class AnyCloud {
     return readFileSync(join(this.folder, file), 'utf8');
   }
 
+  /** Writes `exclusive: false` into infra.yaml, so that a second stack may claim a resource. */
+  letStacksShare(): void {
+    const rest = existsSync(join(this.folder, 'infra.yaml')) ? this.readText('infra.yaml') : '';
+    this.writeText('infra.yaml', `exclusive: false\n${rest.replace(/^exclusive: .*\n?/m, '')}`);
+  }
+
   /** Makes the playbook NoETL's, whose prune and destroy disable APIs. It must have long steps and a `kind`. */
   switchToNoetl(): void {
     this.writeText('playbook.yaml', this.readText('playbook.yaml').replace('infra/v1', 'noetl.io/v2'));

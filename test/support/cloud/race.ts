@@ -39,13 +39,14 @@ async function startGate(target: string) {
   });
 }
 
-/** A cloud behind a gate, and a machine for each stack. All use the log that `log` names. */
+/** A cloud behind a gate, and a machine for each stack. All use the log that `log` names, and may share resources. */
 export async function startRace(log: Variables | ((origin: string) => Variables)) {
   const cloud = await startCloud();
   const gate = await startGate(cloud.url);
   const variables = typeof log === 'function' ? log(cloud.url) : log;
   const stack = (name: string, steps: readonly object[]) => {
     const own = machine({ ...cloud, url: gate.url }, variables, steps, name);
+    own.letStacksShare();
     const destroy = async () => {
       const { digest } = (await own.run('destroy', 'p.yaml')).json;
       return own.run('destroy', 'p.yaml', '--confirm', digest);

@@ -38,6 +38,7 @@ export function machine(cloud: GoogleEmulator, variables: Variables, steps: read
   };
   return {
     cwd,
+    letStacksShare: () => writeFileSync(join(cwd, 'infra.yaml'), 'exclusive: false\n'),
     run,
     plan,
     apply: async (...flags: string[]) => run('apply', '--confirm', await plan(), ...flags),

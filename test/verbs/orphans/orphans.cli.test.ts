@@ -104,6 +104,7 @@ it('takes the playbooks and the stack of infra.yaml; none found is an error', as
 
 it('a resource that two stacks claim is a conflict, not an orphan of the declaring stack', async () => {
   const cloud = await threePlaybooks();
+  cloud.letStacksShare();
   cloud.write(projects('dev', ['prod-a1', 'dev-c1', 'dev-c2']), 'c.yaml');
   await cloud.confirm('apply', 'c.yaml');
   const found = await orphans(cloud, 'c.yaml', '--stack', 'dev');

@@ -307,7 +307,12 @@ export function configuration(
   });
   const condition = `has(resource.labels) && has(resource.labels.team) && resource.labels.team == '${FORBIDDEN}'`;
   return {
-    'infra.yaml': stringify({ stack: usual, policies: ['policy.yaml'], stacks: Object.fromEntries(stacks) }),
+    'infra.yaml': stringify({
+      exclusive: false,
+      stack: usual,
+      policies: ['policy.yaml'],
+      stacks: Object.fromEntries(stacks),
+    }),
     ...Object.fromEntries(STACKS.map((stack) => [valuesFileOf(stack), stringify({ env: stack })])),
     'policy.yaml': stringify({
       name: 'known-teams',

@@ -94,7 +94,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
       stacks,
       playbooks,
       hasOtherStack: config !== null && config.stack !== answers.stack,
-      sharesResources: config?.project?.isExclusive === false,
+      sharesResources: config?.project?.exclusive === false,
       eventlog: presentLog(host, config),
     },
   });

@@ -253,11 +253,11 @@ describe('a pull request escapes nothing', () => {
     expect(await plan()).toEqual(ended(3, 'leads outside'));
   });
 
-  test('by dropping exclusive, which also takes the older digest out of the comment', async () => {
+  test('by turning exclusive off, which also takes the older digest out of the comment', async () => {
     const { cwd, plan, comment } = await openCompany();
     await plan();
-    edit(cwd, 'infra.yaml', 'exclusive: true\n', '');
-    expect(await plan()).toEqual(ended(3, 'needs exclusive: true'));
+    edit(cwd, 'infra.yaml', 'stacks:', 'exclusive: false\nstacks:');
+    expect(await plan()).toEqual(ended(3, 'remove the line exclusive: false'));
     expect(comment()).toContain('has no plan that can be applied');
   });
 

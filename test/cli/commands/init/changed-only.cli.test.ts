@@ -93,13 +93,11 @@ test('GitLab cancels no pipeline of the protected branch, and init names the set
   expect(pipeline).toContain('origin refs/heads/trunk\n');
 });
 
-test('a new infra.yaml is exclusive, and the first step says to make an existing one so', async () => {
+test('the first step says to remove exclusive: false from an existing infra.yaml', async () => {
   const asks = async (cwd: string) =>
-    (await succeed(`${INIT} github --changed-only`, { cwd })).includes('Set exclusive: true');
-  const fresh = folderWith();
-  expect([await asks(fresh), await asks(folderWith(`exclusive: true\n${TEAMS}`))]).toEqual([false, false]);
-  expect(parse(read(fresh, 'infra.yaml')).exclusive).toBe(true);
-  expect(await asks(folderWith(TEAMS))).toBe(true);
+    (await succeed(`${INIT} github --changed-only`, { cwd })).includes('Remove exclusive: false');
+  expect([await asks(folderWith()), await asks(folderWith(TEAMS))]).toEqual([false, false]);
+  expect(await asks(folderWith(`exclusive: false\n${TEAMS}`))).toBe(true);
 });
 
 test.each([

@@ -368,7 +368,7 @@ test.each([
 ])('after %s, dev is in the project %s, and prod does not contest its resources', async (line, project) => {
   await succeed(line, { cwd });
   expect(parse(read('envs/dev.yaml'))).toEqual({ project });
-  expect(parse(read('infra.yaml')).exclusive).toBe(true);
+  expect(parse(read('infra.yaml'))).not.toHaveProperty('exclusive');
   for (const stack of ['dev', 'prod']) await planAndApply(`--stack ${stack} --emulator`, { cwd });
   for (const stack of ['dev', 'prod'])
     expect(await succeed(`plan --stack ${stack} --emulator --detailed-exitcode`, { cwd })).not.toContain('OTHER_STACK');

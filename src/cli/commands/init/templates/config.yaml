@@ -15,9 +15,6 @@ __environmentLines__
 # The stack of a command without --stack.
 stack: __defaultStack__
 
-# No stack changes another stack's resource without --take-over.
-exclusive: true
-
 # List every playbook, so that a step can move between them.
 playbooks: [playbook.yaml]
 

@@ -192,9 +192,9 @@ it.each(['member', 'rule'] as const)("keeps a perimeter that has another stack's
   expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
   await planOwner(cloud, owner({}));
   const destroy = async () => await cloud.json('destroy', 'playbook.yaml');
-  expect(await destroy()).toMatchObject({ other_stacks: ['prod'] });
-  cloud.writeText('infra.yaml', 'exclusive: true');
   expect(await destroy()).toMatchObject({ summary: { delete: 0, blocked: 2 } });
+  cloud.letStacksShare();
+  expect(await destroy()).toMatchObject({ other_stacks: ['prod'] });
 });
 
 it('is one resource by the id and by the number of its project', async () => {

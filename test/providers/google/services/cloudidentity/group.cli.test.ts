@@ -111,6 +111,7 @@ describe("a group's address", () => {
 
   it('names a new group if another stack shares the old one, which no replacement could delete', async () => {
     const cloud = await openGroups([group('admins')]);
+    cloud.letStacksShare();
     cloud.declare([group('admins')], { stack: 'dev' });
     await cloud.applied();
     cloud.declare([group('admins', { groupKey: { id: at('root') } })], { stack: 'dev' });
