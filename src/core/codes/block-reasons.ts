@@ -66,9 +66,24 @@ export const BLOCK_REASONS = {
   },
   loop_without_keys: {
     explanation:
-      'The elements of the loop have no keys, so infra tells them apart by position. This position now names a different resource than at the last apply.',
+      'The elements of the loop have no keys, or only the numbers of a `range`, so infra tells them apart by position. This position now names a different resource than at the last apply.',
     remedy:
       'Restore the order, or give every element a `key`. An old element keeps its resource if that is its former position, as in `key: 0`.',
+  },
+  title_taken: {
+    explanation:
+      'The step has a new `displayName` or `title`, and a resource that no stack of the log owns has that already. The step would overwrite it.',
+    remedy: 'Choose a title that is free. To manage the other resource, give the step its `name`.',
+  },
+  reused_step: {
+    explanation:
+      'The step has the name of a removed step, whose resource has another title and holds data or users. A rename would hand those to the new step.',
+    remedy: 'Give the step another name. To rename the resource, apply the step with the old title first.',
+  },
+  deployed_code: {
+    explanation:
+      "The step now means a new resource, and a pipeline has deployed other code to the old one. The new one would start with the playbook's image or source, which is under `create_only`.",
+    remedy: 'Write the deployed image or source into the step, or list the old resource under `unprotect`.',
   },
   blocked_steps: {
     explanation: '`infra ci` fails the job of a plan that has blocked steps.',

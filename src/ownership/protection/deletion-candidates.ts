@@ -18,8 +18,8 @@ export interface Candidate {
   readonly isListed?: boolean | undefined;
   /** The run is the prune or destroy of a NoETL playbook, and that playbook has declared the resource. */
   readonly isOfNoetl?: boolean | undefined;
-  /** Its prune would destroy a value that exists nowhere else, so it is protected like data. */
-  readonly isOnlyCopy?: boolean | undefined;
+  /** This prune would destroy a value's only copy, or an edited queue's messages. So it is protected like data. */
+  readonly needsConsent?: boolean | undefined;
   /** For a database or table: its parent, if the stack still declares that and only the cloud's own protection is on. */
   readonly guardedParent?: Owned | undefined;
   /** The resource's owner is another stack than the step's. */

@@ -207,7 +207,7 @@ export class ProtectionRules {
       live: live?.get(key),
       step,
       passesLoose,
-      isOnlyCopy: candidate?.isOnlyCopy,
+      needsConsent: candidate?.needsConsent,
     });
   }
 

@@ -68,7 +68,7 @@ interface Known {
   readonly step?: { readonly protect: boolean | null } | undefined;
   /** The deletion is one that a loose protection does not stop: see the trait `hasLooseProtection`. */
   readonly passesLoose?: boolean | undefined;
-  readonly isOnlyCopy?: boolean | undefined;
+  readonly needsConsent?: boolean | undefined;
 }
 
 /**
@@ -87,10 +87,10 @@ export function onlyCopiesAmong(ownership: Ownership, undeclared: readonly Owned
 }
 
 export function protectionOf(ownership: Ownership, resource: Resource, known: Known = {}): Protection {
-  const { live, step, passesLoose, isOnlyCopy = false } = known;
+  const { live, step, passesLoose, needsConsent = false } = known;
   const isExempt = passesLoose === true && ownership.hasTrait(resource, 'hasLooseProtection');
   const isWorthKeeping =
-    isOnlyCopy || ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
+    needsConsent || ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
   return {
     guard: ownership.guardOf(resource, live),
     applied: appliedProtect(ownership, resource.urn),

@@ -6,6 +6,7 @@ import { withDroppedLabels } from '../facts/step-facts.ts';
 import { doneBeforeEdit, settleFormerRename } from '../intents/resolve-intent.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
+import { refusePlaceholder } from './deployed-code.ts';
 import { findFormerResource } from './former-resource.ts';
 import { planStep } from './plan-step.ts';
 import { offerReplacement } from './replace-offers.ts';
@@ -30,6 +31,7 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
   run.former = findFormerResource(context, run);
+  await refusePlaceholder(context, run);
   adviseOnBlockingUsers(context, run);
   await offerReplacement(context, run);
   for (const note of moveNotes(run, context.prepared.options)) run.note(note);

@@ -1,10 +1,11 @@
 // Some resources are found by their title, such as alert policies. A step with a new title renames its resource in
-// place, if that is its own and an update can do all that the step asks for. Otherwise it means a new one.
+// place, if that is its own and an update can do all that the step asks for. Otherwise it means a new one. A title
+// that somebody else's resource has blocks the step.
 
 import { advice, type Hint, infra } from '../../core/command-hints.ts';
-import { diagnostic } from '../../core/diagnostics.ts';
+import { blockedBy, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { type NewTitle, type RenameObstacle, StepResources } from '../../ownership/identity/step-resources.ts';
+import { type NewTitle, type RenameObstacle, StepResources, titleOf } from '../../ownership/identity/step-resources.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredByListedStacks } from '../declared/in-other-stacks.ts';
 import { declaredElsewhere, stackOf } from '../declared/in-own-stack.ts';
@@ -13,6 +14,7 @@ import type { PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { wantsReplacement } from './replacement.ts';
+import { revise } from './set-decision.ts';
 
 /** The step planned as a rename, or else `asNew`, the step as it was planned under its new title alone. */
 export async function renamingInPlace(
@@ -26,11 +28,12 @@ export async function renamingInPlace(
   const edit = new StepResources(ownership, prepared.declared).newTitleOf(item, desired);
   if (edit === null || ownership.entryOf(urn) !== null) return asNew;
   const { former, obstacle } = edit;
+  if (hasFoundOther(asNew, former)) return refusingTakenTitle(asNew, edit);
   const notRenamed = (why: Reason) => withWarning(asNew, edit, why);
   if (obstacle !== null) return notRenamed(obstacle);
   // The intent of an interrupted rename finds the resource under either title.
   const isResumed = asNew.settlement !== null && asNew.liveId === former.resourceId;
-  if (!isResumed && asNew.observation?.kind !== 'absent') return notRenamed('taken');
+  if (!isResumed && asNew.observation?.kind !== 'absent') return asNew;
   if (!isResumed && (await isDeclaredByOthers(context, item, former))) return notRenamed('other_step');
   const renaming = await plan({ ...item, formerUrn: former.urn });
   if (renaming.observation?.kind === 'unreadable') return renaming;
@@ -44,7 +47,7 @@ function mayNeedNewResource({ diagnostics, live }: StepRun): boolean {
   return live?.change.fixed.length !== 0 || isInDoubt;
 }
 
-type Reason = RenameObstacle | 'taken' | 'immutable';
+type Reason = RenameObstacle | 'immutable';
 
 const REASONS: Readonly<Record<Reason, { readonly why: string; readonly remedy: (run: StepRun) => Hint }>> = {
   kind: { why: "no update can change this kind's title", remedy: () => 'To stay with it, restore the title.' },
@@ -77,17 +80,29 @@ const REASONS: Readonly<Record<Reason, { readonly why: string; readonly remedy: 
     why: 'the step also changes a field that may be immutable',
     remedy: () => 'To rename it, change the title alone.',
   },
-  taken: { why: 'another resource has that title', remedy: () => 'To rename it, choose a title that is free.' },
 };
 
-/** Warns unless the read has failed, or has found the old resource itself under the new title. */
-function withWarning(run: StepRun, { former, before, now }: NewTitle, reason: Reason): StepRun {
-  const hasOther = run.live !== null && run.liveId !== former.resourceId && run.settlement === null;
-  if (run.change !== 'create' && !hasOther) return run;
+/** Warns if the step creates a resource, unless people edit the kind's title in order to get one. */
+function withWarning(run: StepRun, { before, now }: NewTitle, reason: Reason): StepRun {
+  if (run.change !== 'create' || titleOf(run.item)?.isMadeAnew) return run;
   const { why, remedy } = REASONS[reason];
-  const instead = hasOther ? 'manages the one that has the new title' : 'creates a new resource';
-  const detail = `${JSON.stringify(before)} is not renamed to ${JSON.stringify(now)}, because ${why}. The step ${instead}.`;
+  const detail = `${JSON.stringify(before)} is not renamed to ${JSON.stringify(now)}, because ${why}. The step creates a new resource.`;
   run.note(diagnostic('NOT_RENAMED', detail, { hint: remedy(run) }));
+  return run;
+}
+
+/** Whether the new title is that of a resource which is neither the step's own, nor from its interrupted create. */
+function hasFoundOther({ live, liveId, settlement }: StepRun, former: Owned): boolean {
+  return live !== null && liveId !== former.resourceId && settlement === null;
+}
+
+/** The step would overwrite the other resource, and prune its own. One that only reports gets a warning. */
+function refusingTakenTitle(run: StepRun, { before, now }: NewTitle): StepRun {
+  const detail = `Another resource has the title ${JSON.stringify(now)}. The step would manage that one in place of ${JSON.stringify(before)}.`;
+  const hint = `Choose a title that is free. To manage the other resource, write this in the step's input, without parent: name: ${run.liveId}`;
+  const why = blockedBy('title_taken', detail, { hint });
+  if (run.item.held === null) revise([{ run, change: 'blocked', diagnostics: [why] }]);
+  else run.note({ ...why, severity: 'warning' });
   return run;
 }
 

@@ -7,7 +7,10 @@ import { type LeftoversRow, leftoversOf, type StackRow } from '../../core/log/st
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { jsonEquals, once } from '../../core/values/value.ts';
+import { isProtected, protectionOf } from '../../ownership/protection/protection.ts';
 import type { Planning } from '../context.ts';
+import { editedQueues } from '../deletion/edited-queues.ts';
+import { hasStep } from '../deletion/rename-suggestions.ts';
 import { listedInUnprotect } from '../deletion/unprotect-entries.ts';
 import type { EnginePorts } from '../engine-ports.ts';
 import { ownEntry } from '../facts/log-entries.ts';
@@ -84,7 +87,9 @@ export function leftoversRows(context: Planning, undeclared: readonly Owned[], r
   const isEnforced = ({ item }: StepRun) => isConverging(prepared) && item.reconcile === 'enforce' && !item.step.dryRun;
   const ensured = runs.filter(({ kind }) => kind === 'ensure');
   const ended = new Set([
-    ...ensured.filter(isEnforced).flatMap((run) => [run.urn, ownEntry(run)?.urn]),
+    ...ensured
+      .filter((run) => isEnforced(run) && run.change !== 'blocked')
+      .flatMap((run) => [run.urn, ownEntry(run)?.urn]),
     ...runs
       .filter((run) => run.item.isPruned && (hasPendingWrite(run) || run.record === 'release'))
       .map(({ address }) => address),
@@ -95,13 +100,14 @@ export function leftoversRows(context: Planning, undeclared: readonly Owned[], r
       const urn = ownEntry(run)?.urn ?? run.facts[0]?.urn;
       return urn === undefined ? [] : { urn, stack: stackName(run.stack), playbook: run.item.playbook };
     });
+  const mustRemember = heldForLaterPlans(context);
   const rowOf = (playbook: Playbook, stack: string): readonly LeftoversRow[] => {
     const logged = leftoversOf(stackRows, stack, playbook.name);
     if (logged === undefined && !isConverging(prepared)) return [];
     const left =
       logged === undefined
         ? [...undeclared, ...ownership.model.owned.values().filter(({ isAdoption }) => isAdoption)]
-        : undeclared.filter((owned) => !isPruning(prepared, owned));
+        : undeclared.filter((owned) => !isPruning(prepared, owned) || mustRemember(owned));
     const added = [...left, ...unenforced].filter(
       (one) => one.stack === stack && playbookOf(prepared, one) === playbook,
     );
@@ -113,6 +119,21 @@ export function leftoversRows(context: Planning, undeclared: readonly Owned[], r
   return playbooksIn(prepared.playbook)
     .filter(({ isOwnSyntax }) => isOwnSyntax)
     .flatMap((part) => [...stacksOfPlaybooks([part], prepared.options)].flatMap((stack) => rowOf(part, stack)));
+}
+
+/**
+ * Returns a test for the protected resources that count as leftovers although the run prunes. A later plan must know
+ * that a queue's element was edited, and that a step with a new title is not the one that has made the old resource.
+ */
+function heldForLaterPlans(context: Planning): (owned: Owned) => boolean {
+  const { ownership, prepared } = context;
+  const isEditedQueue = editedQueues(context);
+  return (owned) => {
+    const title = ownership.catalogueOf(owned.urn)?.traitsOf(owned.resourceType).title;
+    const needsConsent = isEditedQueue(owned);
+    if (!needsConsent && !title?.hasContents) return false;
+    return !hasStep(prepared, owned) && isProtected(protectionOf(ownership, owned, { needsConsent }));
+  };
 }
 
 /** Whether the rows decide what a later plain apply deletes. A plan without changes then still offers its apply. */

@@ -74,7 +74,7 @@ export async function findUndeclared(
     .filter((owned) => !unlisted.has(owned))
     .map((owned): UndeclaredEntry => {
       const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
-      const known = { passesLoose: isOfNoetl(playbooks, owned), isOnlyCopy: isOnlyCopy(owned) };
+      const known = { passesLoose: isOfNoetl(playbooks, owned), needsConsent: isOnlyCopy(owned) };
       const entry = {
         urn,
         stack,

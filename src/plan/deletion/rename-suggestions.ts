@@ -204,7 +204,7 @@ const authorsIn = onceWeakly(
 );
 
 /** Whether the playbook still has the step that once declared `owned`. */
-function hasStep(prepared: Prepared, owned: Owned): boolean {
+export function hasStep(prepared: Prepared, owned: Owned): boolean {
   return formerStepOf(prepared, owned) !== undefined;
 }
 

@@ -84,13 +84,13 @@ function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readon
 
 /** Whether the plan may offer an entry of `unprotect` for the candidate. */
 function mayBeListed(context: Planning, { way, ownership, live }: Deletion, candidate: Candidate): boolean {
-  const { owned, step, isListed, isForeign, isOfNoetl: passesLoose, isOnlyCopy } = candidate;
+  const { owned, step, isListed, isForeign, isOfNoetl: passesLoose, needsConsent } = candidate;
   // A destroy from the log reads no playbook.
   if (isListed || isForeign || context.prepared.playbook.isFromLog) return false;
   // A mistyped name must not be one pasted block away from the loss of a database.
   const mayBeTypo = step === undefined && mayBeRenamed(context, owned);
   if (mayBeTypo && ownership.hasTrait(owned, 'isDatabaseOrSecret')) return false;
-  const known = { live: live?.get(ownership.keyOf(owned.urn)), step, passesLoose, isOnlyCopy };
+  const known = { live: live?.get(ownership.keyOf(owned.urn)), step, passesLoose, needsConsent };
   const protection = protectionOf(ownership, owned, known);
   return (isProtected(protection) || candidate.guardedParent !== undefined) && takesWord(protection, way, 'unprotect');
 }

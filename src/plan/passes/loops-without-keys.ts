@@ -29,7 +29,8 @@ export function warnOfLoopsWithoutKeys({ context, own }: PlanDraft): void {
 
 function consequenceFor(item: PreparedStep): string {
   const title = titleOf(item);
-  if (title === undefined) return 'If you later insert or remove one, the steps after it are blocked.';
+  if (title === undefined || title.isMadeAnew)
+    return 'If you later insert or remove one, the steps after it are blocked.';
   const outcome = title.hasContents ? 'its step is blocked' : "it gets that one's resource, by a rename";
   return `If another element later takes the place of one, ${outcome}.`;
 }

@@ -182,6 +182,7 @@ function scopeOf({ entry, iteration, module, tool }: Call, inherited: MapNode): 
     safeguards: outer ? tighten(outer.safeguards, safeguards, written, findings) : safeguards,
     isPositional: ownId === null && (iteration.isPositional || outer?.isPositional === true),
     lacksKey: ownId === null && (iteration.lacksKey === true || outer?.lacksKey === true),
+    isCounted: iteration.isCounted === true || outer?.isCounted === true,
     dependencies: [...iteration.dependencies, ...(outer?.dependencies ?? [])],
   };
 }

@@ -231,6 +231,7 @@ export class StepBuilder {
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
       ...(iteration.lacksKey || scope?.lacksKey ? { lacksKey: true } : {}),
+      ...(iteration.isCounted || scope?.isCounted ? { isCounted: true } : {}),
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };

@@ -48,6 +48,8 @@ export interface Iteration extends LoopVariables {
   readonly isPositional: boolean;
   /** See `Step.lacksKey`. */
   readonly lacksKey?: boolean;
+  /** See `Step.isCounted`. */
+  readonly isCounted?: boolean;
   /** The addresses of the steps that the loops' lists refer to. */
   readonly dependencies: readonly string[];
 }
@@ -186,6 +188,7 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
     return joinSources([ofOuter, placedAt([loop.iterator], own)]);
   };
   const all = elements.map(({ element }) => element);
+  const isCounted = isCount(loop, all);
   const variable = loop.isShort && !renderer.isResult(ITEM) ? ITEM : `iter.${loop.iterator}`;
   return elements.map(({ key, element, index }) => ({
     keys: [...outer.keys, key?.text ?? String(index)],
@@ -193,12 +196,19 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
     iter: { ...outer.iter, [loop.iterator]: element, index },
     isPositional: outer.isPositional || key === null,
     lacksKey: outer.lacksKey === true || (key === null && !loop.usesIndex),
+    isCounted: outer.isCounted === true || isCounted,
     elements: all,
     isNoetl: loop.step.isNoetl,
     sources,
     iterSources: iterSources(element, index),
     dependencies: withOwnResults(dependencies, element),
   }));
+}
+
+/** Whether the elements are the numbers of a `range`, also of one that a variable holds. */
+function isCount({ list }: Loop, elements: readonly Known[]): boolean {
+  const callsRange = /\brange\s*\(/.test(String(scalarOf(list)));
+  return elements.every((element, index) => (callsRange ? Number.isInteger(element) : element === index));
 }
 
 function stepsOfResultsIn(value: Known): readonly string[] {

@@ -19,7 +19,7 @@ export function pruneObstacles(ownership: Ownership, playbooks: readonly Playboo
     const candidate = { owned: orphan, isOfNoetl: isOfNoetl(playbooks, orphan) };
     const protection = protectionOf(ownership, orphan, {
       passesLoose: candidate.isOfNoetl,
-      isOnlyCopy: isOnlyCopy(orphan),
+      needsConsent: isOnlyCopy(orphan),
     });
     const hasConsent = listed.has(ownership.keyOf(orphan.urn)) && takesWord(protection, 'prune', 'unprotect');
     const obstacles: PruneObstacle[] = [];

@@ -175,15 +175,6 @@ describe('a new title means another resource', () => {
     expect(stepAt(await planSteps(cloud, [alert('New')]), 'alert').change).toBe('create');
   });
 
-  it('if a live resource has it', async () => {
-    const cloud = await having(alert('Old', { userLabels: { a: '1' } }));
-    const theirs = { displayName: 'New', combiner: 'OR', userLabels: { a: '1' } };
-    await cloud.outOfBand('POST', `/v3/${PROJECT}/alertPolicies`, theirs, 'monitoring');
-    expect(await changesOf(cloud, [alert('New')])).toEqual(['delete']);
-    await cloud.applied('--prune');
-    expect(await titlesIn(cloud)).toEqual(['New']);
-  });
-
   it('if a field changes with it that is immutable, or may be', async () => {
     const index = (displayName: string, indexUpdateMethod: string) =>
       google(
@@ -224,5 +215,71 @@ describe('a new title means another resource', () => {
     const key = (displayName: string) =>
       google('key', 'apikeys.keys.ensure', { parent: `${PROJECT}/locations/global`, displayName });
     expect(await changesOf(await having(key('2026')), [key('2027')])).toEqual(['create', 'delete']);
+  });
+});
+
+describe("a new title that is another resource's", () => {
+  async function besideTheirs() {
+    const cloud = await having(alert('Old'));
+    const theirs = { displayName: 'New', combiner: 'AND' };
+    const { name } = (await cloud.outOfBand('POST', `/v3/${PROJECT}/alertPolicies`, theirs, 'monitoring')) as {
+      name: string;
+    };
+    return { cloud, name };
+  }
+
+  it('blocks the step, and leaves both resources alone', async () => {
+    const { cloud } = await besideTheirs();
+    const step = stepAt(await planSteps(cloud, [alert('New')]), 'alert');
+    expect(step).toMatchObject({ change: 'blocked', diagnostics: [{ reason: 'title_taken' }, {}] });
+    cloud.resetRequests();
+    expectExit(await cloud.converge('--prune'), 5);
+    expect(cloud.writes).toEqual([]);
+    await applySteps(cloud, [alert('Free')]);
+    expect(await titlesIn(cloud)).toEqual(['Free', 'New']);
+  });
+
+  it('is taken with the line of the hint', async () => {
+    const { cloud, name } = await besideTheirs();
+    const { diagnostics } = stepAt(await planSteps(cloud, [alert('New')]), 'alert');
+    expect(diagnostics[0]?.hint).toContain(`name: ${name}`);
+    const { plan } = await applySteps(cloud, [alert('New', { name, parent: undefined })]);
+    expect(stepAt(plan, 'alert')).toMatchObject({ change: 'update', resource_id: name });
+    expect(await titlesIn(cloud)).toEqual(['New']);
+  });
+
+  it('only warns in a step that reports', async () => {
+    const { cloud } = await besideTheirs();
+    const step = stepAt(await planSteps(cloud, [alert('New', {}, 'alert', { reconcile: 'report' })]), 'alert');
+    expect(step.change).toBe('update');
+    expect(step.diagnostics).toContainEqual(expect.objectContaining({ reason: 'title_taken', severity: 'warning' }));
+  });
+
+  it('blocks the rotation of a credential too', async () => {
+    const key = (displayName: string, step = 'key') =>
+      google(step, 'apikeys.keys.ensure', { parent: `${PROJECT}/locations/global`, displayName });
+    const cloud = await having(key('2026'), key('theirs', 'other'));
+    await cloud.confirm('forget other --stack prod');
+    expect(await changesOf(cloud, [key('theirs')])).toEqual(['blocked', 'delete']);
+  });
+});
+
+describe('destroy deletes a resource that was renamed by hand', () => {
+  it.each([
+    ['the old title', 'Old', []],
+    ['the live title', 'Live', []],
+    ['a third title', 'Third', []],
+    ["the old title, which is another's now", 'Old', ['Old']],
+    ["a title that is another's", 'Theirs', ['Theirs']],
+  ])('if its step has %s', async (_, title, others) => {
+    const cloud = await having(alert('Old'));
+    const id = stepAt((await cloud.plan()).plan, 'alert').resource_id;
+    await cloud.outOfBand('PATCH', `/v3/${id}?updateMask=displayName`, { displayName: 'Live' }, 'monitoring');
+    for (const displayName of others)
+      await cloud.outOfBand('POST', `/v3/${PROJECT}/alertPolicies`, { displayName, combiner: 'OR' }, 'monitoring');
+    cloud.declare([alert(title)]);
+    expectExit(await destroyAll(cloud), 0);
+    expect(await titlesIn(cloud)).toEqual(others);
+    expect((await cloud.report('show --stack prod')).resources).toEqual([]);
   });
 });

@@ -26,6 +26,7 @@ const withMembersInMask: Completion = (request, _desired, update) =>
 
 export const refinement = refine('cloudtasks.queues', {
   loses: 'its waiting tasks',
+  traits: { queuesMessages: true },
   requests: { complete: { update: withMembersInMask } },
   update: { methods: { state: { PAUSED: 'pause', RUNNING: 'resume' } } },
   replacement: { reservesName: true },

@@ -22,6 +22,7 @@ const topic = refine('pubsub.topics', {
     words: 'the messages that it retains',
     isIn: ({ messageRetentionDuration = null }) => amountOf(messageRetentionDuration) > 0,
   },
+  traits: { queuesMessages: true },
   example: { project: 'acme-logs', name: 'audit', messageRetentionDuration: '86400s' },
   changes: { knownInDepth: true },
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
@@ -34,7 +35,7 @@ const topic = refine('pubsub.topics', {
 const subscription = refine('pubsub.subscriptions', {
   summary: 'of {topic:id}',
   loses: 'the messages that it has not delivered',
-  traits: { mayBeUsedUnseen: true },
+  traits: { mayBeUsedUnseen: true, queuesMessages: true },
   coversMethods: { modifyPushConfig: 'pushConfig' },
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
   changes: { knownInDepth: true, fixed: ['topic', 'filter', 'enableMessageOrdering'] },
