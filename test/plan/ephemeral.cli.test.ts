@@ -39,6 +39,7 @@ describe('a filled bucket stays', () => {
     ['prod', 'stack prod has owned it'],
   ])('once %s has claimed it anew, and the plan says why and what to do', async (stack, why) => {
     const stacks = await filled();
+    stacks.cloud.letStacksShare();
     stacks.writeWorkflow([bucket('acme-pr-1')]);
     if (stack === 'pr-1') rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
     await stacks.confirmFlat(stack === 'pr-1' ? 'adopt --stack pr-1' : 'apply --stack prod --set project=acme-dev');
@@ -144,6 +145,7 @@ describe("a preview leaves another stack's resource alone", () => {
     ['pr-1', 'prod', 0],
   ])('when %s and then %s declare it alike', async (first, second, code) => {
     const stacks = await openStacks();
+    stacks.cloud.letStacksShare();
     stacks.writeWorkflow([bucket('acme-shared')]);
     await stacks.confirmFlat(`apply --stack ${first} --set project=acme-dev`);
     await stacks.confirmFlat(`apply --stack ${second} --set project=acme-dev`, code);
@@ -183,6 +185,7 @@ describe('two previews that declare the same', () => {
 
   test('bucket, which no stack made, both find it', async () => {
     const stacks = await filled();
+    stacks.cloud.letStacksShare();
     rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
     stacks.writeWorkflow([bucket('acme-pr-1')]);
     for (const stack of ['pr-1', 'pr-2']) await expectNoWrite(stacks, `apply --stack ${stack}`, 0);

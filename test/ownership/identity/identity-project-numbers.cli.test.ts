@@ -127,6 +127,7 @@ it('keeps a resource protected under the number, and its project', async () => {
 
 it("respects another stack's ownership under the number", async () => {
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
+  cloud.letStacksShare();
   const { plan } = await cloud.plan();
   expect(codesOf(stepAt(plan, 'dns').diagnostics)).toEqual(['OTHER_STACK']);
   const adopting = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
@@ -145,6 +146,7 @@ it("respects another stack's ownership under the number", async () => {
 
 it('a resource that two stacks own under different aliases is reported to both', async () => {
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
+  cloud.letStacksShare();
   await cloud.applied();
   const { plan } = await cloud.plan();
   expect(codesOf(stepAt(plan, 'billing').diagnostics)).toEqual(['OTHER_STACK']);

@@ -115,7 +115,7 @@ test('why says what it needs to follow a renamed step', async () => {
   expect((await cloud.run(['why', urnOf(BROWSER, BO)])).stdout).not.toContain('infra.yaml');
 });
 
-test("the log follows a step's authoritative, and no plan shows that", async () => {
+test("the log follows a step's authoritative, and the plan shows that as a record", async () => {
   const cloud = await emptyProject();
   const recorded = () => cloud.rows.findLast(({ type }) => type === 'provider.fact')?.['provider_fact'];
   cloud.declare([access({ [BROWSER]: [ANN] }, null)]);
@@ -123,7 +123,7 @@ test("the log follows a step's authoritative, and no plan shows that", async () 
   expect(recorded()).not.toHaveProperty('authoritative');
 
   cloud.declare([access({ [BROWSER]: [ANN] }, 'roles')]);
-  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', record: null }]);
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', record: 'protect' }]);
   await cloud.applied();
   expect(recorded()).toMatchObject({ authoritative: 'roles', urn: urnOf(BROWSER, ANN) });
   const rows = cloud.rows.length;
