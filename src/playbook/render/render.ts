@@ -32,6 +32,7 @@ import { TemplateError } from '../template/expression.ts';
 import type { TemplateSite } from '../template/hints/template-site.ts';
 import { asWritten, type Known, withoutDecimals } from '../template/known-values.ts';
 import { visitPaths } from '../template/lookahead.ts';
+import { NONE_IN_TEXT } from '../template/operators.ts';
 import { type Passed, PassedError, SkippedResult } from '../template/passed-template-text.ts';
 import { Missing, type Path } from '../template/path-lookup.ts';
 import { awaitedBy, NeedsResult } from '../template/pending-values.ts';
@@ -48,6 +49,7 @@ import {
   scalarOf,
   type TreeNode,
 } from '../yaml/tree.ts';
+import { blankEntry } from './blank-entries.ts';
 import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferred-templates.ts';
 import { type KeyLevel, placeValue } from './inherited-keys.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './list-element-loops.ts';
@@ -266,6 +268,14 @@ export class Renderer implements Scope {
       return;
     }
     this.readsSkipped ||= error instanceof SkippedResult && !error.isDisabled;
+    const joinsValue = error.message === NONE_IN_TEXT && /\.value\b/.test(String(scalarOf(node)));
+    const blank = joinsValue ? blankEntry(this.#iter, this.#context.variables.rootTrees) : null;
+    if (blank !== null) {
+      const detail = `The entry ${blank.key} is blank, and none can't be part of a string.`;
+      const hint = `give it a value, or write ${blank.key}: "" for an empty string`;
+      this.findings.add(error.code, detail, blank.place ?? node, { hint });
+      return;
+    }
     const wrongType = error.code === 'TEMPLATE_INVALID' ? [...this.#reads].at(-1) : undefined;
     const place = error.place ?? wrongType ?? node;
     const reader = place.origin === node.origin ? '' : ` The template at ${positionText(node)} reads it.`;

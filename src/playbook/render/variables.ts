@@ -148,6 +148,12 @@ export class Variables implements Scope {
     return this.#tracing;
   }
 
+  /** The variables and data files of the playbook that is run, also for a module. */
+  get rootTrees(): readonly TreeNode[] {
+    const { workload, data } = (this.#sources.root ?? this).trees;
+    return data === null ? [workload] : [workload, data];
+  }
+
   /** The trees that the values are made from. The workload has the caller's files and `--set` merged in. */
   get trees(): Pick<VariableSources, 'workload' | 'data' | 'inputs'> {
     return this.#sources;

@@ -31,9 +31,11 @@ export function conditionHolds(value: Known): boolean {
   return typeof value === 'string' ? !FALSE_TEXT.test(value.trim()) : truthy(value);
 }
 
+export const NONE_IN_TEXT = "None can't be part of a string.";
+
 /** Refuses none, which would silently give a name such as "web-null". */
 export function toText(value: Known, budget: Budget): string {
-  if (value === null) throw invalid("None can't be part of a string.", 'use `| default(..., true)`');
+  if (value === null) throw invalid(NONE_IN_TEXT, 'use `| default(..., true)`');
   if (isCollection(value)) {
     budget.readWhole(value);
     return budget.text(shortestText(value), () => jsonText(value));
