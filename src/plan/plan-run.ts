@@ -93,6 +93,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       ...draft.diagnostics,
       ...warnings,
       ...outputsInLog(published),
+      ...missingCredentials(runs),
       ...undecidedNote(runs),
       ...rollbackNotes(prepared, runs),
     ],
@@ -141,6 +142,15 @@ function modeOf(runs: readonly StepRun[]): Plan['mode'] {
  */
 export function isUndecided({ change, held }: StepRun): boolean {
   return change === 'unknown' && held === null;
+}
+
+/** Without this error, a script would take the offline plan for a live one. The steps' own diagnostics have the cause. */
+function missingCredentials(runs: readonly StepRun[]): readonly Diagnostic[] {
+  const { length } = runs.filter(({ lacksCredential }) => lacksCredential);
+  if (length === 0) return [];
+  const steps = length === 1 ? '1 step that may write lacks its' : `${length} steps that may write lack their`;
+  const hint = 'Provide it, or plan with --offline.';
+  return [diagnostic('AUTHENTICATION', `${steps} credential.`, { hint, retryable: false })];
 }
 
 function undecidedNote(runs: readonly StepRun[]): readonly Diagnostic[] {

@@ -69,7 +69,8 @@ describe('a credential that is not among the configured ones', () => {
   it('is a single note when no credentials are configured', async () => {
     configure('');
     const planned = await runInfra(['plan', 'p.yaml', '--format', 'json'], { cwd, env });
-    expect(planned).toMatchObject({ code: 0 });
+    // Nobody is signed in here.
+    expect(planned).toMatchObject({ code: 4 });
     const notes = JSON.parse(planned.stdout).diagnostics.filter(
       ({ code }: { readonly code: string }) => code === 'CREDENTIAL_NAME_UNUSED',
     );
