@@ -2,6 +2,7 @@
 
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
 import type { ResultOf } from '../library/methods.ts';
+import { isInCi } from '../library/system/system.ts';
 import { planOrApplyDocument } from '../views/json/plan.ts';
 import { applyView } from '../views/model/verbs/apply.ts';
 import { planView } from '../views/model/verbs/plan.ts';
@@ -43,15 +44,11 @@ export async function showPlanOrApply(
   return exitCode();
 }
 
-/** Azure Pipelines, TeamCity and older versions of Jenkins don't set `CI`. */
-const CI_VARIABLES = ['CI', 'GITHUB_ACTIONS', 'GITLAB_CI', 'TF_BUILD', 'TEAMCITY_VERSION', 'JENKINS_URL'];
-
 /** A script runs `destroy` and `adopt` to get their plan, and may have a terminal too. A question would stall it. */
 function isTypedByPerson({ host, flags }: MethodRun): boolean {
   const isAtTerminal = host.stdinIsTTY && host.stdout.isTTY && host.stderr.isTTY;
-  const isInCi = CI_VARIABLES.some((name) => !/^(|0|false)$/i.test(host.env[name] ?? ''));
   const isForProgram = flags.format !== 'human' || flags.out.length > 0 || flags.detailedExitcode;
-  return isAtTerminal && !isInCi && !isForProgram;
+  return isAtTerminal && !isInCi(host.env) && !isForProgram;
 }
 
 function viewOf(result: PlannedOrApplied, detail: Detail, isAppliedByMerge = false): View {

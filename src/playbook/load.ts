@@ -10,6 +10,7 @@ import type { JsonObject } from '../core/values/value.ts';
 import { environmentOf, type StackLayout } from './config/environments.ts';
 import type { ProjectConfig } from './config/project.ts';
 import { entryOfStack } from './config/stacks.ts';
+import type { TrackedFiles } from './files/ignored-uploads.ts';
 import {
   type DataFiles,
   type ParsedFile,
@@ -51,6 +52,8 @@ export interface LoadSettings {
   readonly allowedFolders?: readonly AllowedFolder[];
   /** False for a command that uploads and prunes nothing, and so works without the folders of filesets. */
   readonly needsFilesets?: boolean;
+  /** Set only if the run would upload the files of filesets. */
+  readonly trackedIn?: TrackedFiles | undefined;
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
   readonly envListing?: EnvListing;
@@ -76,6 +79,8 @@ export interface LoadSettings {
   readonly isUntrusted?: boolean;
   /** Reports the keys of `--set` and `--workload` that none of these playbooks takes. */
   readonly checksOverrides?: boolean;
+  /** Each `--set` that the caller has typed. Such a key is an error, and one from a stored plan only a warning. */
+  readonly typedSets?: readonly string[];
   /** The playbooks of all stacks that list a workload file. A key that one of them takes is no mistake. */
   readonly playbooksReading?: PlaybooksReading;
   /** Renders `defaults` alone, so that no input is needed that only the steps read. */
@@ -115,7 +120,8 @@ export async function loadPlaybooks(source: PlanSource, settings: LoadSettings):
   const [first] = playbooks;
   const all = playbooks.map(({ written }) => written);
   if (first && settings.checksOverrides) {
-    const readers = { playbooks: all, defaults: settings.project?.defaults ?? null, others: settings.playbooksReading };
+    const { project, playbooksReading: others, typedSets = [] } = settings;
+    const readers = { playbooks: all, defaults: project?.defaults ?? null, others, typedSets };
     await checkOverrides(first.variables.workload, readers, first.file.findings);
   }
   const compiler = new TemplateCompiler(settings.parseCache?.templates);
@@ -175,7 +181,7 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   const { allowedFolders = [], executionId = null, isUntrusted = false, needsFilesets = true } = settings;
   const { parseCache = emptyParseCache() } = settings;
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
-  const access = { allowedFolders, isUntrusted, needsFilesets };
+  const access = { allowedFolders, isUntrusted, needsFilesets, trackedIn: settings.trackedIn };
   const namesFiles = written.data !== null || written.files !== null;
   const read = namesFiles ? await (await import('./files/data-files.ts')).readData(written, file, access) : undefined;
   const used = written.steps.some(({ tool }) => tool.kind === 'module')

@@ -1,23 +1,11 @@
 import { expect, it } from 'vitest';
 import { expectExit, linesOf, ORG, openCloudInside, TOKEN } from '../support/cloud/google.ts';
-import { folder, project } from '../support/cloud/playbooks.ts';
+import { project } from '../support/cloud/playbooks.ts';
 
 const SEED = {
   folders: [{ id: '1', displayName: 'one', parent: ORG }],
   projects: [{ projectId: 'acme-web', number: '555', displayName: 'Acme Web', parent: 'folders/1' }],
 };
-
-it.concurrent('warns about a local log in CI', async () => {
-  const cloud = await openCloudInside();
-  cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'one more' })] });
-  const { plan } = await cloud.plan();
-  const argv = ['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''];
-  const inCi = await cloud.run(argv, { CI: 'true' });
-  expectExit(inCi, 0);
-  expect(inCi.stdout + inCi.stderr).toContain('LOG_NOT_KEPT');
-  const kept = await cloud.run([...argv, '--eventlog', 'kept/eventlog.jsonl'], { CI: 'true' });
-  expect(kept.stdout + kept.stderr).not.toContain('LOG_NOT_KEPT');
-});
 
 it.concurrent('streamed JSON never holds a secret', async () => {
   const cloud = await openCloudInside({ seed: SEED });

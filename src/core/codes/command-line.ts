@@ -56,9 +56,14 @@ export const COMMAND_LINE = {
     'A fileset could not be read',
     'A folder that the playbook names under `filesets` is missing, has no matching file, or is too large. Or a symbolic link in it leads outside the allowed folders, or a file changed during `apply`. An empty fileset is an error, so that a site which you forgot to build does not delete the uploaded files.',
   ),
+  UPLOADS_IGNORED_FILE: entry(
+    'usage',
+    'A fileset would upload a file that git ignores',
+    "A `.gitignore` of the repository, or the folder's `.gcloudignore`, names some of the fileset's files. Such a file is often a key, so the fileset must say whether to upload it. A folder that is ignored as a whole, such as a build's `dist`, needs no such key.",
+  ),
   IGNORED_FILES: warn(
     'A fileset may take files that an ignore file names',
-    'A folder that you upload through `filesets` has a `.gitignore` or `.gcloudignore`. infra obeys that file only if you name it as `ignore_file`, so the files that it lists may be uploaded too. With `missing_ignore_file: warn`, you also get this warning if the named file does not exist.',
+    "The fileset's `ignore_file` does not exist, and it has `missing_ignore_file: warn`. Or its folder has a `.gcloudignore` that infra can't read.",
   ),
   PATTERN_UNSUPPORTED: warn(
     'A pattern has syntax that infra does not support',

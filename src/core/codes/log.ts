@@ -57,6 +57,11 @@ export const LOG = {
     "The result can't be written",
     'infra could not write an `--out` file or the stored plan. Any changes that the run made in the cloud remain.',
   ),
+  LOG_NOT_NAMED: entry(
+    'refused',
+    'A CI job must name its event log',
+    "`apply` or `adopt` runs in CI, and would start a stack in the default log, a file in the job's folder. That folder is usually thrown away. Each later job would then start from an empty log, and never revoke or delete what you remove from the playbook.",
+  ),
   LOG_NOT_KEPT: warn(
     'The event log is local in CI',
     "The event log is a file in the CI job's folder, which is thrown away when the job ends. The next job would not know what the stack owns.",

@@ -190,7 +190,7 @@ export const PLAYBOOK = {
   ),
   UNUSED_VARIABLE: warn(
     'The playbook never mentions a given key',
-    'You passed a variable with `--set` or `--workload` that the playbook never uses, so its name may be misspelt. If the playbook declares its variables under `inputs`, this is an error.',
+    'You passed a variable that no playbook of the run has or reads, so its name may be misspelt. For a `--set`, that is an error, with exit 3. For a key of a `--workload` file, it is an error only if the playbook declares its variables under `inputs`.',
   ),
   INLINE_TOKEN: warn(
     'The playbook contains a token',

@@ -1,12 +1,13 @@
 // `infra validate` makes offline plans without a log, and keeps only their errors and warnings.
 
 import { hintText } from '../../core/command-hints.ts';
-import { type Code, type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnosticsOf, isError, problemKey } from '../../core/diagnostics.ts';
 import type { ValidateReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import { isPattern, orderOfStacks } from '../../playbook/config/stacks.ts';
+import { isOfUnusedSet } from '../../playbook/render/workload.ts';
 import { InvalidPlaybooks, SILENT_LISTENER } from '../caller.ts';
 import { type Flags, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
@@ -70,10 +71,19 @@ async function checkSelected(call: Call): Promise<readonly Checked[]> {
   const joined = config?.project && !hasValues ? orderOfStacks(config.project.stacks) : [];
   const first =
     names.length === 0 || joined.length > 0 ? await check(call, joined.length > 0 ? { all: true } : {}) : NOTHING;
-  const results = [first];
+  const ofStacks: Checked[] = [];
   for (const name of [...first.deferred, ...names.filter((one) => !joined.includes(one))])
-    results.push(await checkStack(call, name));
-  return results;
+    ofStacks.push(await checkStack({ ...call, typedSets: [] }, name));
+  return [first, ...withUnusedSetsRefused(ofStacks)];
+}
+
+/** A `--set` may be meant for some of the stacks, so it is an error only if none of them takes it. */
+function withUnusedSetsRefused(results: readonly Checked[]): readonly Checked[] {
+  const isInAll = (found: Diagnostic) =>
+    results.every(({ diagnostics }) => diagnostics.some((other) => problemKey(other) === problemKey(found)));
+  const judged = (found: Diagnostic): Diagnostic =>
+    isOfUnusedSet(found) && isInAll(found) ? { ...found, severity: 'error' } : found;
+  return results.map((result) => ({ ...result, diagnostics: result.diagnostics.map(judged) }));
 }
 
 /** `pr-1` stands for the pattern `pr-*`. Only a pipeline may have all the values of such a stack. */

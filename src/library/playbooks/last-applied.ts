@@ -184,5 +184,6 @@ function joined(call: Call, stack: string, applies: readonly EarlierApply[]): Ca
     throw failure('USAGE', detail, 'name the playbooks, with their --set and --workload');
   }
   const hadStackFlag = applies.some((apply) => apply.values.stack === stack);
-  return { ...call, playbooks, flags: { ...call.flags, ...values, ...(hadStackFlag && { stack }) } };
+  const { typedSets = call.flags.sets } = call;
+  return { ...call, playbooks, typedSets, flags: { ...call.flags, ...values, ...(hadStackFlag && { stack }) } };
 }

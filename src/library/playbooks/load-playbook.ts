@@ -2,6 +2,7 @@ import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
+import { askGit, GIT_TIMEOUT_MS } from '../../eventlog/file/git.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
 import { mentions, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
@@ -28,6 +29,14 @@ export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'options'> & {
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 /** Without a fileset's folder, these would take its objects for undeclared, or show a playbook without them. */
 const NEEDS_FILESETS: readonly VerbName[] = [...NEEDS_SECRETS, 'validate', 'orphans', 'graph', 'console'];
+
+const UPLOADS: readonly VerbName[] = [...NEEDS_SECRETS, 'validate'];
+
+/** None outside a repository, or without git. */
+async function trackedIn(folder: string): Promise<ReadonlySet<string>> {
+  const { output } = await askGit(folder, ['ls-files', '-z'], AbortSignal.timeout(GIT_TIMEOUT_MS));
+  return new Set(output.split('\0'));
+}
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
 export async function loadPlaybook(call: Call, inputs: PlaybookInputs, tokenOf: TokenOf) {
@@ -65,6 +74,7 @@ async function loadWithNeeds(
     allowedFolders: allowedFoldersOf(call, config),
     // A destroy prunes what the stack's other playbooks don't declare.
     needsFilesets: NEEDS_FILESETS.includes(command) || (command === 'destroy' && isBystander === true),
+    trackedIn: UPLOADS.includes(command) && !isBystander ? trackedIn : undefined,
     env: config.env,
     envListing: config.envListing,
     needsSecrets: NEEDS_SECRETS.includes(command) && !call.mayLackSecrets,
@@ -81,6 +91,7 @@ async function loadWithNeeds(
     isDefaultsOnly,
     // `orphans` loads its playbooks one by one.
     checksOverrides: !isBystander && command !== 'orphans',
+    typedSets: call.typedSets ?? flags.sets,
     playbooksReading: (workloadFile) => playbooksReading(host.cwd, config, workloadFile),
   };
   if (CLOUD_NAMES.some((name) => !catalogues.has(name) && mentions(source, name))) await catalogues.loadAll();

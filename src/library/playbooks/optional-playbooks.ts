@@ -1,7 +1,8 @@
 // Every command takes its playbooks from its operands, else from infra.yaml (`inStack`). A command that only reads has
 // a third source: the playbooks that the stack last applied.
-import { DiagnosticError, diagnosticsOf } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
 import { entryOfStack } from '../../playbook/config/stacks.ts';
+import { isOfUnusedSet } from '../../playbook/render/workload.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { targetOf } from '../workspace/built-in-credentials.ts';
@@ -36,7 +37,10 @@ export async function openIfFound(given: Call): Promise<Opened> {
   const call = isAskedFor ? await inStack(given) : given;
   if (config === null || call.playbooks.length > 0) return { call, loaded: await openPlaybook(call) };
   const isListed = listsPlaybooks(config);
-  const opened = await orWarn(call, isListed ? openFound(inStack(call)) : openForAuth(call, config));
+  const opening = isListed ? openFound(inStack(call)) : openForAuth(call, config);
+  if (call.flags.sets.length > 0)
+    await opening.catch((error) => throwErrors(diagnosticsOf(error).filter(isOfUnusedSet)));
+  const opened = await orWarn(call, opening);
   // Without --stack, the call still covers every stack of the log.
   return { call: isListed ? call : (opened?.call ?? call), loaded: opened?.loaded ?? null };
 }
@@ -56,8 +60,8 @@ export async function lendersOf(call: Call, config: Configuration, stack: string
 export async function lastAppliedLender(call: Call, workspace: Workspace): Promise<LoadedPlaybook | null> {
   const { config } = workspace;
   if (config.playbooks.length > 0 || hasLogOnStdin(workspace)) return null;
-  // Like `drift`, these need none of the stack's secrets.
-  const reader = withStack({ ...call, command: 'drift' }, call.flags.stack ?? config.stack);
+  // Like `drift`, these need none of the stack's secrets. An import's --set is for the playbook that it writes.
+  const reader = withStack({ ...call, command: 'drift', typedSets: [] }, call.flags.stack ?? config.stack);
   return (await orWarn(call, openForAuth(reader, config)))?.loaded ?? null;
 }
 

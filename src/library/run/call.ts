@@ -29,6 +29,8 @@ export interface Call extends Caller {
   readonly playbookTexts?: ReadonlyMap<string, string> | undefined;
   /** Each `--set` of the plan that is confirmed, if the same instance made it. A stored plan may lack their values. */
   readonly plannedSets?: readonly string[] | undefined;
+  /** Those of `flags.sets` that the playbooks must take, if not all: the others may come from a stored plan. */
+  readonly typedSets?: readonly string[];
   readonly catalogues: LazyCatalogues;
   readonly parseCache: ParseCache;
   readonly earlyLogs: EarlyLogs;

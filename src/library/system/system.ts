@@ -63,6 +63,13 @@ export function cacheFolder({ env, home }: Pick<System, 'env' | 'home'>): string
   return join(base !== undefined && isAbsolute(base) ? base : join(home, '.cache'), 'infra');
 }
 
+/** Azure Pipelines, TeamCity and older versions of Jenkins don't set `CI`. */
+const CI_VARIABLES = ['CI', 'GITHUB_ACTIONS', 'GITLAB_CI', 'TF_BUILD', 'TEAMCITY_VERSION', 'JENKINS_URL'];
+
+export function isInCi(env: System['env']): boolean {
+  return CI_VARIABLES.some((name) => !/^(|0|false)$/i.test(env[name] ?? ''));
+}
+
 /** NODE_DEBUG sections that print headers, bodies or a child's environment. */
 const LEAKING_SECTIONS = ['child_process', 'http', 'http2', 'https', 'net', 'stream', 'tls'];
 

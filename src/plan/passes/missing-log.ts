@@ -5,7 +5,7 @@ import { advice, infra, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
 import { displayObject } from '../../core/values/value.ts';
-import type { Planning } from '../context.ts';
+import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -16,7 +16,7 @@ export function warnOfMissingLog({ context, own, diagnostics }: PlanDraft): void
   if (!isConverging(context.prepared)) return;
   const unlogged = own.filter((run) => ensuresExisting(run) && !isInLog(run) && !existsBeforeFirstRun(run));
   if (unlogged.length === 0) return;
-  const logged = stacksInLog(context);
+  const logged = stacksInLog(context.ownership.model, context.openIntents.values(), context.stackRows);
   const found = unlogged.filter(({ stack }) => !logged.has(stack));
   const [first] = found;
   if (first === undefined) return;
@@ -54,9 +54,13 @@ function existsBeforeFirstRun({ item: { catalogue, spec }, urn, desired }: StepR
   return catalogue.deletion.isBuiltInPart(placed, placed);
 }
 
-function stacksInLog({ ownership: { model }, openIntents, stackRows }: Planning): ReadonlySet<string> {
+export function stacksInLog(
+  model: LogState['model'],
+  openIntents: Iterable<OpenIntent>,
+  stackRows: LogState['stackRows'],
+): ReadonlySet<string> {
   const owned = [...model.owned.values()];
-  const intents = [...openIntents.values()].map(({ intent }) => intent);
+  const intents = [...openIntents].map(({ intent }) => intent);
   const rows = [
     ...owned.flatMap(claimsOn),
     ...model.tombstones.values(),

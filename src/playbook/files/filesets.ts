@@ -3,7 +3,7 @@
 
 import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
 import { type Hint, sentence } from '../../core/command-hints.ts';
-import { type Code, diagnosticsOf, shortList } from '../../core/diagnostics.ts';
+import { type Code, diagnosticsOf } from '../../core/diagnostics.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import type { Filesets } from '../render/filesets-variable.ts';
 import { FILESET, type FilesetSpec } from '../syntax/value-types.ts';
@@ -13,14 +13,8 @@ import { checkShape, literalValue } from '../yaml/parse-with-schema.ts';
 import { nodeAt } from '../yaml/tree.ts';
 import { confinement, realPathOf, refuseHidden } from './allowed-paths.ts';
 import { Walk } from './fileset-walk.ts';
-import {
-  CREATE_IT,
-  type FilesetFolder,
-  hasIgnoreFile,
-  type Ignores,
-  readIgnoreFile,
-  usualIgnoreFiles,
-} from './ignore-files.ts';
+import { CREATE_IT, type FilesetFolder, hasIgnoreFile, type Ignores, readIgnoreFile } from './ignore-files.ts';
+import { ignoredUploads, type TrackedFiles } from './ignored-uploads.ts';
 import { isMisread } from './path-patterns.ts';
 import { exists } from './read-recorder.ts';
 
@@ -29,6 +23,8 @@ export interface FilesetAccess {
   readonly isUntrusted: boolean;
   /** False for a command that uploads and prunes nothing, and so works without the folders. */
   readonly needsFilesets: boolean;
+  /** Set only if the run would upload the files, and so refuses those that git ignores. */
+  readonly trackedIn?: TrackedFiles | undefined;
 }
 
 interface Owner {
@@ -69,15 +65,14 @@ export async function listFilesets(
     const report: Listing['report'] = (code, key, detail, hint) => {
       if (access.needsFilesets) findings.add(code, sentence`${what}: ${detail}`, nodeAt(node, [key]), { hint });
     };
-    const keys = await keysOf({ spec, home, folder: spec.folder, check, isUntrusted: access.isUntrusted, report });
+    const keys = await keysOf({ ...access, spec, home, folder: spec.folder, check, report });
     filesets.set(name, Object.fromEntries(keys.map((key) => [key, pathOf(spec.folder, key)])));
   }
   return Object.fromEntries(filesets);
 }
 
-interface Listing extends FilesetFolder {
+interface Listing extends FilesetFolder, FilesetAccess {
   readonly spec: FilesetSpec;
-  readonly isUntrusted: boolean;
   readonly report: (code: Code, key: keyof FilesetSpec, detail: Hint, hint: Hint | null) => void;
 }
 
@@ -90,7 +85,7 @@ async function keysOf(listing: Listing): Promise<readonly string[]> {
     const walk = new Walk(spec, listing, ignores);
     const keys = walk.keys();
     warnOfMisreadPatterns(walk.names, listing);
-    if (ignores === null && !isUntrusted) await warnOfIgnoredFiles(keys, listing);
+    if (ignores === null && !isUntrusted) await refuseIgnoredFiles(keys, listing);
     return keys;
   } catch (error) {
     for (const problem of diagnosticsOf(error)) report('FILESET_UNREADABLE', 'folder', problem.detail, problem.hint);
@@ -123,21 +118,18 @@ function warnOfMisreadPatterns(names: readonly string[], { spec, report }: Listi
     }
 }
 
-async function warnOfIgnoredFiles(keys: readonly string[], listing: Listing): Promise<void> {
-  let untold = keys;
-  for (const name of usualIgnoreFiles(listing)) {
-    const ignores = await unnamedIgnores(name, listing);
-    if (ignores === null || !untold.some(ignores)) continue;
-    const detail = `${shortList(untold.filter(ignores))} would be uploaded, in spite of ${join(listing.folder, name)}.`;
-    listing.report('IGNORED_FILES', 'folder', detail, `add ignore_file: ${name} to the fileset`);
-    untold = untold.filter((key) => !ignores(key));
-  }
+async function refuseIgnoredFiles(keys: readonly string[], listing: Listing): Promise<void> {
+  const { trackedIn, report } = listing;
+  if (trackedIn === undefined) return;
+  const ofGcloud = await unnamedIgnores('.gcloudignore', listing);
+  const found = await ignoredUploads({ ...listing, keys, trackedIn, ofGcloud });
+  if (found !== null) report('UPLOADS_IGNORED_FILE', 'folder', found.detail, found.hint);
 }
 
 /** The playbook has not asked for this file, so a broken one only warns. */
 async function unnamedIgnores(name: string, listing: Listing): Promise<Ignores | null> {
   try {
-    return await readIgnoreFile(name, listing);
+    return hasIgnoreFile(name, listing) ? await readIgnoreFile(name, listing) : null;
   } catch (error) {
     for (const problem of diagnosticsOf(error)) {
       const detail = sentence`Its files were not checked against ${join(listing.folder, name)}. ${problem.detail}`;

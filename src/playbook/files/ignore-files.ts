@@ -1,9 +1,11 @@
 // Reads files such as .gitignore for a fileset. See docs/decisions/0023-ignore-files-by-ignore.md.
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { decodeText } from '../../core/text/text-encoding.ts';
 import { realPathOf } from './allowed-paths.ts';
 import { isInside } from './globs.ts';
 import { readTextFile } from './playbook-files.ts';
+import { readBytes } from './read-bytes.ts';
 import { exists } from './read-recorder.ts';
 
 const USUAL_NAMES = ['.gcloudignore', '.gitignore'];
@@ -42,8 +44,7 @@ export type Ignores = (key: string) => boolean;
 export async function readIgnoreFile(written: string, place: FilesetFolder, warn?: Warn): Promise<Ignores> {
   const path = pathFromHome(written, place);
   const lines = await linesOf(path, place, warn);
-  const { default: ignore } = await import('ignore');
-  const rules = ignore({ ignoreCase: false, allowRelativePaths: true });
+  const rules = await noRules();
   // As in git, the patterns of a file above the folder start where that file is.
   const [start, root] = [resolve(place.home, dirname(path)), resolve(place.home, place.folder)];
   const prefix = isInside(root, start) ? `${relative(start, root).replaceAll(sep, '/')}/` : '';
@@ -55,6 +56,18 @@ export async function readIgnoreFile(written: string, place: FilesetFolder, warn
     if (hasTwoStarts && ANCHORED.test(line)) rules.add(startingAt(prefix, line));
   }
   return (key) => rules.ignores(prefix + key);
+}
+
+/** The rules of a .gitignore that no playbook has named. Like git, it takes any bytes. Throws DiagnosticError. */
+export async function readGitRules(path: string) {
+  const bytes = await readBytes(path, path);
+  const decoded = decodeText(bytes);
+  return (await noRules()).add(linesIn(bytes, decoded.kind === 'text' ? decoded.text : bytes.toString()));
+}
+
+async function noRules() {
+  const { default: ignore } = await import('ignore');
+  return ignore({ ignoreCase: false, allowRelativePaths: true });
 }
 
 function startingAt(prefix: string, pattern: string): string {
@@ -81,11 +94,14 @@ async function linesOf(path: string, { home, check }: FilesetFolder, warn?: Warn
     throw failure('FILE_UNREADABLE', `The ignore file ${path} does not exist.`, CREATE_IT);
   }
   const { bytes, text } = await readTextFile(target, path);
-  // Decoding has turned that carriage return into the end of a line.
-  const rules = bytes.includes(FINDER_ICON) ? text.replace(/^Icon[\r\n]/m, '') : text;
-  const lines = rules.split(/\r\n?|\n/);
+  const lines = linesIn(bytes, text);
   if (warn !== undefined) warnOfMistakes(lines, path, warn);
   return lines;
+}
+
+function linesIn(bytes: Buffer, text: string): readonly string[] {
+  // Decoding has turned that carriage return into the end of a line.
+  return (bytes.includes(FINDER_ICON) ? text.replace(/^Icon[\r\n]/m, '') : text).split(/\r\n?|\n/);
 }
 
 function warnOfMistakes(lines: readonly string[], path: string, warn: Warn): void {
@@ -97,9 +113,4 @@ function warnOfMistakes(lines: readonly string[], path: string, warn: Warn): voi
       mistake.hint,
     );
   }
-}
-
-/** The names of the usual ignore files that the fileset's folder has. */
-export function usualIgnoreFiles({ home, folder }: FilesetFolder): readonly string[] {
-  return USUAL_NAMES.filter((name) => exists(resolve(home, folder, name)));
 }

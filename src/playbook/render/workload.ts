@@ -1,11 +1,12 @@
 import { hintText } from '../../core/command-hints.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasSecretForm } from '../../core/secrets/secret-forms.ts';
 import { isNamedLikeSecret } from '../../core/secrets/secret-words.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { onceWeakly } from '../../core/values/value.ts';
 import { type PlanSource, type PlaybookFile, parseFile } from '../files/playbook-files.ts';
 import { hasSecret } from '../modules/inputs.ts';
-import type { WrittenPlaybook } from '../syntax/workflow.ts';
+import { readPlaybook, type WrittenPlaybook } from '../syntax/workflow.ts';
 import type { Path } from '../template/path-lookup.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { readYaml, readYamlValue } from '../yaml/read.ts';
@@ -32,6 +33,11 @@ const COMMAND_LINE = { origin: new Origin('--set', ''), offset: 0 };
 
 export function isFromSet({ origin }: SourceLocation): boolean {
   return origin.file === COMMAND_LINE.origin.file;
+}
+
+/** Whether the diagnostic says that no playbook takes a `--set`. */
+export function isOfUnusedSet({ code, source }: Diagnostic): boolean {
+  return source?.file === COMMAND_LINE.origin.file && (code === 'UNUSED_VARIABLE' || code === 'UNKNOWN_KEY');
 }
 
 /** The playbook's `workload`, over the defaults of its inputs. */
@@ -77,12 +83,13 @@ interface WorkloadReaders {
   readonly defaults: MapNode | null;
   /** Asked only about a key that the run itself does not take. */
   readonly others: PlaybooksReading | undefined;
+  readonly typedSets: readonly string[];
 }
 
 /** Reports the keys of `--set` and `--workload` that no playbook takes. */
 export async function checkOverrides(
   workload: TreeNode,
-  { playbooks, defaults, others }: WorkloadReaders,
+  { playbooks, defaults, others, typedSets }: WorkloadReaders,
   findings: Findings,
 ): Promise<void> {
   const rootsByFile = new Map<string, readonly TreeNode[]>();
@@ -96,18 +103,39 @@ export async function checkOverrides(
     ...(own?.entries.keys() ?? []),
   ]);
   const taken = new Set([...known, 'action']);
+  const typed = new Set(typedSets.map((set) => variablePath(set)?.[0]));
   const unchecked = playbooks.filter(({ inputs }) => inputs === null).map(({ root }) => root);
   for (const [key, entry] of workload.kind === 'map' ? workload.entries : []) {
     if (taken.has(key) || [...unchecked, defaults].some((tree) => tree && mentionsKey(tree, key))) continue;
     if (await isTakenByOthers(key, entry.value.origin.file)) continue;
     const hint = didYouMean(key, known);
-    if (unchecked.length > 0)
-      findings.add('UNUSED_VARIABLE', `The playbook never mentions workload.${key}.`, entry, { hint });
-    else
+    if (unchecked.length > 0) {
+      const asError = { severity: 'error', hint: hint ?? `leave --set ${key} out` } as const;
+      const detail = `The playbook never mentions workload.${key}.`;
+      findings.add('UNUSED_VARIABLE', detail, entry, typed.has(key) ? asError : { hint });
+    } else {
       findings.add('UNKNOWN_KEY', `The playbook has no input "${key}".`, entry, {
         hint: hint ?? `inputs: ${known.join(', ')}`,
       });
+    }
   }
+}
+
+/** The same check of `--set` alone, for playbooks that have loaded without it. */
+export async function unusedSets(
+  sets: readonly string[],
+  files: readonly PlaybookFile[],
+  defaults: MapNode | null,
+): Promise<readonly Diagnostic[]> {
+  const playbooks = files.flatMap((file) => readPlaybook(parseFile(file).tree, new Findings()) ?? []);
+  const keys = sets.map((set) => String(variablePath(set)?.[0]));
+  const given = mapNode(
+    keys.map((key) => ({ key, value: scalarNode(null, COMMAND_LINE), ...COMMAND_LINE })),
+    COMMAND_LINE,
+  );
+  const findings = new Findings();
+  await checkOverrides(given, { playbooks, defaults, others: undefined, typedSets: sets }, findings);
+  return findings.list();
 }
 
 /** Overrides the playbook's workload with the command's action, then each `--workload`, then each `--set`. */
@@ -129,14 +157,19 @@ export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverri
 
 function applySet(workload: TreeNode, set: string, shown: string, findings: Findings): TreeNode | null {
   const refuse = (why: string) => findings.add('USAGE', `--set ${shown} ${why}.`, null);
-  const equals = set.indexOf('=');
-  const path = equals === -1 ? null : parseSetPath(set.slice(0, equals).trim());
-  if (path === null) return refuse('is not path=value, such as projects[0].id=acme');
-  const inside = path[0] === 'workload' ? path.slice(1) : path;
+  const inside = variablePath(set);
+  if (inside === null) return refuse('is not path=value, such as projects[0].id=acme');
   if (inside.length === 0) return refuse('names no variable');
-  const value = parseSetValue(set.slice(equals + 1), shown, findings);
+  const value = parseSetValue(set.slice(set.indexOf('=') + 1), shown, findings);
   if (value === null) return null;
   return put(workload, inside, value) ?? refuse('leads through a value that is not a map, or past the end of a list');
+}
+
+/** The path in the workload that a `--set` names. Null if it is not path=value. */
+function variablePath(set: string): Path | null {
+  const equals = set.indexOf('=');
+  const path = equals === -1 ? null : parseSetPath(set.slice(0, equals).trim());
+  return path?.[0] === 'workload' ? path.slice(1) : path;
 }
 
 function shownSet(set: string, { inputs }: WrittenPlaybook): string {

@@ -129,14 +129,3 @@ it('an endpoint that was not allowed gets nothing', async () => {
   expect({ code, digest: JSON.parse(stdout).digest }).toEqual({ code: 0, digest: null });
   expect(emulator.requests).toEqual([]);
 });
-
-it('says in CI that a log in .infra is not kept', async () => {
-  const digest = await plannedDigest();
-  const { env } = settings();
-  const { code, stdout } = await infraInside(['apply', '--confirm', digest, '--format', 'json'], {
-    cwd,
-    env: { ...env, CI: 'true' },
-  });
-  expect(code).toBe(0);
-  expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'LOG_NOT_KEPT', severity: 'warning' }]);
-});

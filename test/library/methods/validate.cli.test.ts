@@ -98,7 +98,8 @@ test('steps that only a live plan can decide are valid, and a real warning goes 
   ]);
   const valid = { code: 0, stdout: 'Valid: 3 steps in 1 playbook.\n' };
   expect(await folder.cloud.run(['validate', 'app.yaml'])).toMatchObject({ ...valid, stderr: '' });
-  expect(await folder.cloud.run(['validate', 'app.yaml', '--set', 'unread=1'])).toMatchObject({
+  folder.cloud.writeText('unread.yaml', 'unread: 1\n');
+  expect(await folder.cloud.run(['validate', 'app.yaml', '--workload', 'unread.yaml'])).toMatchObject({
     ...valid,
     stderr: expect.stringContaining('warning['),
   });

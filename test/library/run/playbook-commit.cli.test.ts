@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const PLAYBOOK = `apiVersion: infra/v1
 metadata: { name: shop }
 data: { teams: teams.yaml }
-filesets: { site: { folder: public } }
+filesets: { site: { folder: public, include: ["**", ignored.built] } }
 defaults: { stack: shop, project: acme-shop, reconcile: enforce, auth: { type: gcp_adc } }
 workflow:
   - { step: queue, use: ./modules/queue.yaml }

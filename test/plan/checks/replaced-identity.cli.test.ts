@@ -71,7 +71,11 @@ describe('a grant whose role is edited', () => {
         cloud.writeText(`${folder}/${file}`, cloud.readText(file));
     };
     const ci = (line: string, event: CiEvent) =>
-      cloud.run(['ci', ...line.split(' ')], { ...forge.variables(event), GITHUB_TOKEN: FORGE_TOKEN });
+      cloud.run(['ci', ...line.split(' ')], {
+        ...forge.variables(event),
+        GITHUB_TOKEN: FORGE_TOKEN,
+        INFRA_EVENTLOG: cloud.logFile,
+      });
     checkOut('.base');
     declareIn('cart', grant('auditor', REPLACE));
     checkOut('.latest');

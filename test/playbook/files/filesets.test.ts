@@ -97,12 +97,9 @@ test.each([
   expect(errors).toEqual(Array(count).fill(expect.stringMatching(/^PATTERN_UNSUPPORTED .* excludes nothing/)));
 });
 
-test.each([
-  ['.gitignore', Buffer.from('# caf\xe9\nkey.json\n', 'latin1')],
-  ['.gcloudignore', '#!include:.gitignore\nkey.json\n'],
-])("a %s that can't be read is named, and fails no plan", async (name, content) => {
+test("a .gcloudignore that can't be read is named, and fails no plan", async () => {
   const root = tree({ 'site/key.json': 1 });
-  writeFileSync(join(root, 'site', name), content);
-  const errors = [expect.stringMatching(`^IGNORED_FILES .*not checked against site.${name}`)];
+  writeFileSync(join(root, 'site/.gcloudignore'), '#!include:.gitignore\nkey.json\n');
+  const errors = [expect.stringMatching(/^IGNORED_FILES .*not checked against site..gcloudignore/)];
   expect(await listed(root, {})).toEqual({ files: { 'key.json': 'site/key.json' }, errors });
 });

@@ -53,10 +53,10 @@ it('checks the inputs of a playbook that is run directly', async () => {
   });
 });
 
-it('warns of a key that a playbook without inputs never mentions', async () => {
+it('refuses a key that a playbook without inputs never mentions', async () => {
   const cloud = await openCaller([topic('one', "{{ workload.id | default('one') }}")]);
   expect(codesOf((await cloud.plan('--set', 'id=two')).plan.diagnostics)).not.toContain('UNUSED_VARIABLE');
-  expect(codesOf((await cloud.plan('--set', 'name=two')).plan.diagnostics)).toContain('UNUSED_VARIABLE');
+  expect(await errorsIn(cloud, '--set', 'name=two')).toContain('never mentions workload.name');
 });
 
 it('takes `with` from one template, and a default for an omitted input', async () => {

@@ -43,7 +43,8 @@ export async function openCompany(files: Readonly<Record<string, string>> = {}, 
     for (const name of readdirSync(cwd).filter((one) => !one.startsWith('.infra')))
       cpSync(join(cwd, name), join(cwd, folder, name), { recursive: true });
   };
-  const access = { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' };
+  // A job starts no stack in a log that nobody has named.
+  const access = { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake', INFRA_EVENTLOG: '.infra/eventlog.jsonl' };
   await planAndApply('--all', { cwd, env: access });
   checkOut('.infra-base');
   checkOut('.infra-rules');

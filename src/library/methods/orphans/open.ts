@@ -11,6 +11,7 @@ import {
 } from '../../../core/diagnostics.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { jsonEquals } from '../../../core/values/value.ts';
+import { unusedSets } from '../../../playbook/render/workload.ts';
 import { hasSeveralStacks } from '../../flags.ts';
 import { openEachStack } from '../../playbooks/load-joined-stacks.ts';
 import { openPlaybook } from '../../playbooks/open.ts';
@@ -97,7 +98,15 @@ async function openByStack(call: Call) {
     return { opened: [loaded], byStack: new Map([...each].map(([stack, own]) => [stack, [own]])) };
   }
   const opened = await openEach(call);
+  await refuseUnusedSets(call, opened);
   return { opened, byStack: new Map([[call.flags.stack ?? onlyStackOf(opened), opened]]) };
+}
+
+/** The playbooks were loaded one by one, and a `--set` need only suit one of them. Throws DiagnosticError. */
+async function refuseUnusedSets({ flags, typedSets = flags.sets }: Call, opened: readonly LoadedPlaybook[]) {
+  if (typedSets.length === 0) return;
+  const files = opened.flatMap(({ fullSource }) => fullSource.files);
+  throwErrors(await unusedSets(typedSets, files, opened[0]?.config.project?.defaults ?? null));
 }
 
 /** Opens the given playbooks, or those of infra.yaml. Each must load, or its resources would look orphaned. */

@@ -50,7 +50,12 @@ async function openTeam(kind: ForgeKind) {
   writeFileSync(join(cwd, 'org.yaml'), `${playbook(cloud.url, '{}')}outputs: { team: red, unread: one }\n`);
   writeFileSync(join(cwd, 'app.yaml'), playbook(cloud.url, '{ team: "{{ needs.org.outputs.team }}", size: small }'));
   const run = async (job: Job) => {
-    const env = { ...job.env, INFRA_EVENTLOG: '', INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' };
+    const env = {
+      ...job.env,
+      INFRA_EVENTLOG: '.infra/eventlog.jsonl',
+      INFRA_ALLOW_ENDPOINT: cloud.url,
+      INFRA_TOKEN: 'fake',
+    };
     const { code, stdout, stderr } = await infraInside(argumentsOf(job), { cwd, env });
     return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
   };

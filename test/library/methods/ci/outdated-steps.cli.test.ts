@@ -341,6 +341,7 @@ describe('a job in a subfolder of the repository', () => {
         GITHUB_WORKFLOW_REF: `acme/infra/${WORKFLOW}@refs/heads/main`,
         INFRA_ALLOW_ENDPOINT: cloud.url,
         INFRA_TOKEN: 'fake',
+        INFRA_EVENTLOG: '.infra/eventlog.jsonl',
       };
       const { code, stdout, stderr } = await infraInside(line.split(' '), { cwd: join(cwd, 'deploy'), env });
       return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
@@ -483,6 +484,7 @@ ${steps.join('')}`,
         const { code, stdout, stderr } = await cloud.run(words, {
           ...forge.variables(event),
           GITHUB_TOKEN: FORGE_TOKEN,
+          INFRA_EVENTLOG: cloud.logFile,
         });
         return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
       };

@@ -32,7 +32,13 @@ export async function listed(root: string, site: object, access: Partial<Fileset
   const playbook = parseFile({ path: 'a.yaml', fullPath: join(root, 'a.yaml'), text });
   const { findings } = playbook;
   const written = readPlaybook(playbook.tree, findings);
-  const settings = { allowedFolders: [], isUntrusted: false, needsFilesets: true, ...access };
+  const settings = {
+    allowedFolders: [],
+    isUntrusted: false,
+    needsFilesets: true,
+    trackedIn: async () => new Set<string>(),
+    ...access,
+  };
   const files = (written && (await listFilesets(written, { playbook, findings }, settings)))?.['site'] ?? {};
   return { files, errors: findings.list().map(({ code, detail }) => `${code} ${hintText(detail)}`) };
 }
