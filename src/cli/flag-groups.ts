@@ -41,8 +41,9 @@ export const SHORT_HELP_FLAGS: ReadonlySet<string> = new Set(
 
 const ORDER = Object.entries(FLAG_GROUPS).flatMap(([heading, names]) => {
   const words = new Set(names.map((name) => longName(FLAGS[name])));
-  // It sets the value of `--prune`, so it has no name of its own.
+  // These set the value of their opposites, so they have no names of their own.
   if (heading === SELECTING) words.add('--no-prune');
+  if (names.includes('short')) words.add('--short');
   return [...words].map((word) => ({ heading, word }));
 });
 

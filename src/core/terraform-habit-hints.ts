@@ -40,7 +40,7 @@ const HABITS = {
   ],
   /** By the command that has got too many. */
   operands: [
-    [['import'], advice`\`${finished('infra import <resource> --short')}\` writes the step for you, and \`${infra('adopt', PLAYBOOK)}\` then takes ownership`],
+    [['import'], advice`\`${finished('infra import <resource>')}\` writes the step for you, and \`${infra('adopt', PLAYBOOK)}\` then takes ownership`],
   ],
   /** Without their dashes. */
   flag: [

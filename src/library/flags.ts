@@ -37,6 +37,7 @@ const PRUNE: Flag<boolean | undefined> = {
   unset: undefined,
 };
 const NO_PRUNE = toggle('--no-prune', 'keep the resources and fields that have left the playbook');
+export const SHORT = toggle('--short', 'changes nothing: the short form is the default');
 
 /** A command that lacks one of these says that it has no meaning there, not that it is unknown. */
 const COMMON_FLAGS = {
@@ -211,10 +212,7 @@ export const FLAGS = {
     '--from-terraform <source>',
     "Terraform's states: a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// or s3:// object or prefix (repeatable)",
   ),
-  short: toggle(
-    '--short',
-    'write a compact playbook that is easy to edit: with variables and short step names, and without default values',
-  ),
+  short: toggle('--no-short', "write the long form: in NoETL's syntax, with default values, and without variables"),
   live: toggle('--live', 'with --from-terraform: read the values from the cloud, and plan the result'),
 
   // init, ci

@@ -43,7 +43,7 @@ export interface ImportRequest extends InventoryRequest {
   readonly unmanaged?: UnmanagedQuery | undefined;
   /** Set if Terraform's states own resources too: the warnings about those states, and their secrets. */
   readonly ofStates?: { readonly warnings: readonly Diagnostic[]; readonly secrets: readonly string[] } | undefined;
-  /** Set under `--short`. Without it, the playbook has NoETL's form. */
+  /** Unset under `--no-short`, which gives NoETL's form. */
   readonly short?: (ShortForm & { readonly catalogues: Catalogues }) | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
   readonly completeCommands?: (line: Hint) => string;

@@ -7,7 +7,7 @@ import { copying } from '../support/cloud/shared-set-up.ts';
 import { ADDRESSES, EMPTY, FOLDER, openYcCloudInside, type YcCloud } from '../support/cloud/yandex.ts';
 import { changesBetween, treeOf } from '../support/safety/tree.ts';
 
-const IMPORT = ['import', '--provider', 'yandex', '--from', FOLDER, '--credential', 'sandbox'];
+const IMPORT = ['import', '--no-short', '--provider', 'yandex', '--from', FOLDER, '--credential', 'sandbox'];
 
 /** The gateway as somebody made it by hand: without labels, and no log knows it. */
 const byHand = copying(async () => {
@@ -144,7 +144,7 @@ describe('an import', () => {
   it("takes the identity from infra.yaml, treats --folder as --from, and refuses Google's flags", async () => {
     const cloud = await byHand();
     cloud.writeText('infra.yaml', 'stack: gateway\ndefaults: { identity: { project: acme, owner: platform } }\n');
-    const argv = ['import', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox'];
+    const argv = ['import', '--no-short', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox'];
     const ended = await cloud.run([...argv, '--format', 'json']);
     expectExit(ended, 0);
     const document = JSON.parse(ended.stdout);

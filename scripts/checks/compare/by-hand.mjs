@@ -41,8 +41,8 @@ async function editedFixture(infra, folder, source) {
   if (record.create?.exit !== 0) await carryOut('rest of the create', 'apply');
   const project = lastProject(folder);
   if (project !== undefined) {
-    record.import = await infra('import', '--emulator', '--from', project);
-    record['short import'] = await infra('import', '--emulator', '--from', project, '--short');
+    record.import = await infra('import', '--emulator', '--from', project, '--no-short');
+    record['short import'] = await infra('import', '--emulator', '--from', project);
   }
   await afterEachEdit(folder, async (edit) => {
     await look(`drift of ${edit}`, 'drift', '--grants', ...POLICIES);
@@ -58,14 +58,14 @@ async function besideState(infra, folder, source) {
   cpSync(hasCloud ? join(source, 'terraform.tfstate') : source, join(folder, 'state.json'));
   const state = ['--from-terraform', 'state.json'];
   const record = {
-    import: await infra('import', ...state),
-    'short import': await infra('import', ...state, '--short'),
+    import: await infra('import', ...state, '--no-short'),
+    'short import': await infra('import', ...state),
   };
   if (!hasCloud) return record;
   mkdirSync(join(folder, EMULATOR), { recursive: true, mode: 0o700 });
   cpSync(join(source, 'world.json'), join(folder, EMULATOR, 'google.json'));
-  record['live import'] = await infra('import', ...state, '--emulator', '--live');
-  record['short live import'] = await infra('import', ...state, '--emulator', '--live', '--short');
+  record['live import'] = await infra('import', ...state, '--emulator', '--live', '--no-short');
+  record['short live import'] = await infra('import', ...state, '--emulator', '--live');
   record.orphans = await infra('orphans', '--unmanaged', ...state, '--emulator', '--from', lastProject(folder));
   record.drift = await infra('drift', ...state, '--emulator');
   await afterEachEdit(folder, async (edit) => {

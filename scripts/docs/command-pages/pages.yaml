@@ -30,10 +30,10 @@ import:
   examples:
     - {
         title: Import the topics of a project,
-        run: [import --from projects/acme-shop --kind pubsub.topics --short --emulator],
+        run: [import --from projects/acme-shop --kind pubsub.topics --emulator],
       }
     - title: Write the playbook to a file, and check it
-      run: [import --from projects/acme-shop --kind run.services --short --out web.yaml --emulator, validate web.yaml]
+      run: [import --from projects/acme-shop --kind run.services --out web.yaml --emulator, validate web.yaml]
 
 inventory:
   purpose: Lists what exists in an organisation, folder or project, whoever made it. For the resources that your stacks own, use [`infra show`](show.md).
@@ -49,7 +49,7 @@ plan:
   exits:
     0: The plan was made, with or without changes.
     2: With `--detailed-exitcode`, the plan has changes or an open edit. A changed protection, `guard` or `authoritative` counts.
-    4: null
+    4: A step that may write lacks its credential, or the cloud refuses a credential or a permission.
     5: A guard or a policy refuses the plan.
     6: null
   examples:

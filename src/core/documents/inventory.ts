@@ -70,7 +70,7 @@ export interface DraftRequest {
   readonly unmanaged?: UnmanagedQuery | undefined;
   /** The kinds to import. Default: the provider's usual kinds. */
   readonly kinds?: readonly string[] | undefined;
-  /** `--short`: of the cloud's defaults, only those that matter for safety get a step. */
+  /** For the short form: of the cloud's defaults, only those that matter for safety get a step. */
   readonly isShort?: boolean;
   /** The stack that will own the resources, if one was given. */
   readonly stack: string | null;
@@ -112,7 +112,7 @@ export interface StepDraft {
    * used.
    */
   readonly within: Readonly<Record<string, DraftLink>>;
-  /** The texts that the cloud gave the resource, by the field of its result. `--short` writes references for them. */
+  /** The texts that the cloud gave the resource, by the field of its result. The short form has references for them. */
   readonly given?: Readonly<Record<string, string>>;
   /** The section of the playbook that the step goes into. The drafts of one section are written next to each other. */
   readonly section: string;

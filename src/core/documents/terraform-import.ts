@@ -43,7 +43,7 @@ export interface LeftOutSecrets {
 
 export interface TranslationLoop extends Pick<StepDraft, 'key' | 'names'> {
   readonly element: string;
-  /** Set under `--short`. */
+  /** Unset under `--no-short`. */
   readonly iterator?: string;
 }
 

@@ -1,11 +1,8 @@
-import { join } from 'node:path';
 import { DEFAULT_CLOUD } from '../../core/cloud-names.ts';
 import { infra } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Coverage } from '../../core/documents/events.ts';
 import { ALL_KINDS } from '../../core/documents/inventory.ts';
-import { expandGlobs } from '../../playbook/files/globs.ts';
-import { textIfReadable } from '../../playbook/files/playbook-files.ts';
 import { runImport } from '../../verbs/import.ts';
 import type { ImportReport } from '../../views/model/verbs/import.ts';
 import { leftOutMembers } from '../flags.ts';
@@ -16,10 +13,7 @@ import { withScope } from '../run/cloud-scope.ts';
 import { shortener } from '../wiring/catalogues.ts';
 import { CLOUDS } from '../wiring/registry.ts';
 import { authText, endpointText } from '../workspace/built-in-credentials.ts';
-import { configuredPaths, readConfiguration } from '../workspace/configuration.ts';
 import { wordsToSet } from './import/words.ts';
-
-const OWN_SYNTAX = /^[^#\n]*\bapiVersion["']?:\s*["']?infra\/v1\b/m;
 
 export async function importResources(
   call: Call,
@@ -45,19 +39,8 @@ export async function importResources(
     : (await import('./import/terraform.ts')).fromTerraform(call, file));
   listener.stream({ type: 'import_result', playbook: report.text });
   listener.stream({ type: 'summary', summary: { steps: report.steps }, ...coverageOf(report) });
-  const isNoetlSyntax = file === null && !flags.short && !flags.unmanaged;
-  const advisesShort = isNoetlSyntax && (await isBesideOwnSyntax(call));
   const adoptCommand = (path: string) => completeCommands(call, infra('adopt', path));
-  return { ...report, advisesShort, adoptCommand, warnings: completeHints(call, report.warnings) };
-}
-
-/** Whether a playbook of infra.yaml, or without any a file of the folder, is `infra/v1`. It need not load. */
-async function isBesideOwnSyntax(call: Call): Promise<boolean> {
-  const { cwd } = call.host;
-  const listed = await configuredPaths(cwd, await readConfiguration(call));
-  const paths = listed.length > 0 ? listed : await expandGlobs(cwd, ['*.yaml', '*.yml']).catch(() => []);
-  for (const path of paths) if (OWN_SYNTAX.test((await textIfReadable(join(cwd, path))) ?? '')) return true;
-  return false;
+  return { ...report, adoptCommand, warnings: completeHints(call, report.warnings) };
 }
 
 function coverageOf({ terraform, notSearched = [] }: ImportReport): Coverage {

@@ -31,7 +31,7 @@ import { child, type MapNode, nodeAt, scalarOf, type TreeNode } from '../yaml/tr
 
 /** The most steps in a playbook after loops and list inputs. */
 export const MAX_STEPS = 250_000;
-export const SPLIT_HINT = advice`split the playbook; ${finished('infra import --from folders/ID --short')} writes one folder at a time`;
+export const SPLIT_HINT = advice`split the playbook; ${finished('infra import --from folders/ID')} writes one folder at a time`;
 
 const MAX_KEY = 300;
 export const KEY_FIELDS = ['key', 'id', 'name'];

@@ -1,4 +1,4 @@
-// The layout that `infra fmt` gives a playbook, and that `import --short` writes.
+// The layout that `infra fmt` gives a playbook, and that `import` writes.
 
 import { isMap, type YAMLMap, type YAMLSeq } from 'yaml';
 import { ROOT_KEYS, SHORT_KEYS, STEP_KEYS, TOOL_KEYS } from './keys.ts';

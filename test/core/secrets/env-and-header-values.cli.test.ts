@@ -204,7 +204,15 @@ it('imports no webhook, and shows none when it plans the result', async () => {
   await byOthers(watched, service({ SENTRY_DSN: CANARY, MODE: 'fast' }));
   const before = leaks().filter((place) => place !== 'playbook.yaml');
   const from = ['--from', PROJECT, '--credential', 'reader', '--endpoint', cloud.emulator.url, '--stack', 'prod'];
-  const { stdout } = await run('import', ...from, '--kind', 'run.services', '--kind', 'cloudscheduler.jobs');
+  const { stdout } = await run(
+    'import',
+    '--no-short',
+    ...from,
+    '--kind',
+    'run.services',
+    '--kind',
+    'cloudscheduler.jobs',
+  );
   expect(stdout).toMatch(/env\[SENTRY_DSN\].value is secret[\s\S]*fast[\s\S]*httpTarget.uri is secret/);
   cloud.writeText('playbook.yaml', stdout);
   await applyWatched();
@@ -274,7 +282,7 @@ it.each([
   );
   const live = cloud.state.resources;
   const from = ['--from', PROJECT, '--credential', 'reader', '--endpoint', cloud.emulator.url, '--stack', 'prod'];
-  const { stdout } = await run('import', ...from, ...flags.split(' '));
+  const { stdout } = await run('import', '--no-short', ...from, ...flags.split(' '));
   expect(stdout).toMatch(/metadata.items\[startup-script\].value is secret[\s\S]*fast/);
   expect([hidden, BODY, CANARY].map((text) => stdout.includes(text))).toEqual([false, false, hasVariable]);
   cloud.writeText('playbook.yaml', stdout);

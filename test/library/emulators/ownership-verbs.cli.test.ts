@@ -42,7 +42,7 @@ describe('against the embedded emulator', () => {
     expect(
       (await jsonOnEmulator(['inventory', '--from', 'organizations/123456789012'])).document.resources,
     ).toHaveLength(1);
-    const imported = await run(['import', '--from', 'organizations/123456789012']);
+    const imported = await run(['import', '--no-short', '--from', 'organizations/123456789012']);
     writeFileSync(join(cwd, 'imported.yaml'), imported.stdout);
     expect((await jsonOnEmulator(['plan', 'imported.yaml'])).document.summary).toMatchObject({ none: 1, create: 0 });
   });

@@ -116,7 +116,7 @@ describe.each([
     const { cloud, step, printed, write, makeByHand, scope } = await open();
     await cloud.confirm('apply --all');
     await makeByHand(step('partner'));
-    const command = new RegExp(`import --unmanaged --from ${scope} --provider \\w+ --stack prod --short`);
+    const command = new RegExp(`import --unmanaged --from ${scope} --provider \\w+ --stack prod`);
     const [line = ''] = command.exec(await printed('orphans --unmanaged --all')) ?? [];
     expect(await printed(line)).toContain('`playbooks: [app.yaml, <this file>]` under stacks.prod');
 

@@ -58,7 +58,7 @@ test('an asset without a kind is owned by its id, and infra.yaml can ignore a re
 
 test('import --unmanaged writes a step only for what no state and no stack has', async () => {
   const cloud = await shop();
-  const line = `import --unmanaged --from ${SHOP} --from-terraform tf.json --from-terraform -`;
+  const line = `import --no-short --unmanaged --from ${SHOP} --from-terraform tf.json --from-terraform -`;
   const report = await reportBeside(cloud, line, stateOf([topic('read')]));
   expect(report).toMatchObject({ code: 0, steps: 1, playbook: expect.stringContaining('stray') });
   expect(report.playbook).toContain('owned by no stack or Terraform state');

@@ -84,6 +84,7 @@ describe("Google's own grants", () => {
     );
     const imported = await cloud.run([
       'import',
+      '--no-short',
       '--from',
       'projects/acme-logs',
       '--kind',

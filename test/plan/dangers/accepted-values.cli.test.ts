@@ -70,7 +70,7 @@ test("the command of one resource's import leaves other drift alone, also in a p
   const cloud = await shop();
   await open(cloud);
   await byHand(cloud, 'ann', `PUT pubsub v1/${LEGACY}`);
-  for (const form of ['', ' --short']) {
+  for (const form of [' --no-short', '']) {
     const { stdout } = await beside(cloud, `import ${LEGACY} --stack prod${form}`);
     const step = /- step: (\w+)/.exec(stdout)?.[1] ?? '';
     const targets = /infra adopt <this file>((?: --target \w+)*)/.exec(stdout)?.[1]?.trim().split(' ') ?? [];
@@ -95,7 +95,7 @@ test('the first adoption of an import lists its public bucket, and no other gran
       { role: 'roles/storage.objectCreator', members: ['user:bob@acme.example'] },
     ],
   });
-  cloud.writeText('playbook.yaml', (await beside(cloud, `import --short --from ${SHOP} --stack prod`)).stdout);
+  cloud.writeText('playbook.yaml', (await beside(cloud, `import --from ${SHOP} --stack prod`)).stdout);
   expect(Object.values(await adoption(cloud)).flat()).toEqual(['public-access']);
   const { stdout } = await cloud.run(['adopt', 'playbook.yaml']);
   expect(stdout).toMatch(/Public access \(1\).*acme-open/s);

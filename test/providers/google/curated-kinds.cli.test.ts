@@ -52,7 +52,7 @@ async function expectImported(cloud: Cloud, ofApplied: PlanDocument) {
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const flags = ['--credential', 'reader', '--endpoint', cloud.emulator.url, '--format', 'json'];
-  const imported = JSON.parse((await cloud.run(['import', '--from', ORG, ...flags])).stdout);
+  const imported = JSON.parse((await cloud.run(['import', '--no-short', '--from', ORG, ...flags])).stdout);
   expect(imported.diagnostics).toEqual([]);
   expect(imported.playbook).not.toMatch(/parent: tagKeys|nameServers/);
   cloud.writeText('imported.yaml', imported.playbook);

@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import { parse } from 'yaml';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../cloud/google.ts';
 import type { YcCloud } from '../cloud/yandex.ts';
+import { longUnlessShort } from './terraform.ts';
 import { READER, stateOf, stored } from './terraform-states.ts';
 
 export interface PartStep {
@@ -24,7 +25,7 @@ export async function importPart(
   if ('emulator' in cloud) cloud.writeText('.config/infra/config.yaml', READER);
   const part = targets.flatMap((target) => ['--target', target]);
   const line = ['import', '--from-terraform', 'tf.json', '--stack', 'prod', '--format', 'json'];
-  const ended = await cloud.run([...line, ...part, ...reading, ...flags]);
+  const ended = await cloud.run([...line, ...part, ...reading, ...longUnlessShort(flags)]);
   expect(ended.stdout + ended.stderr).not.toContain('canary');
   if (ended.stdout.includes('has no resource that a playbook could declare')) return null;
   expectExit(ended, 0);

@@ -12,10 +12,15 @@ import { temporaryFolder } from '../temporary-folder.ts';
 
 export const fixture = (path: string) => readFileSync(new URL(`../../../fixtures/terraform/${path}`, import.meta.url));
 
+/** Most tests of a conversion read the long form, which spells out each name and value. */
+export function longUnlessShort(flags: readonly string[]): readonly string[] {
+  return flags.includes('--short') ? flags : [...flags, '--no-short'];
+}
+
 export function run(content: string | Buffer, ...flags: string[]) {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, 'tf.json'), content);
-  return infraInside(['import', '--from-terraform', 'tf.json', ...flags], { cwd, env: {} });
+  return infraInside(['import', '--from-terraform', 'tf.json', ...longUnlessShort(flags)], { cwd, env: {} });
 }
 
 interface WrittenStep {

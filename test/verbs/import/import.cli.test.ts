@@ -38,7 +38,7 @@ it('at an endpoint, names that Google would not take are imported', async () => 
   const cloud = await openCloudInside();
   cloud.writeText('.config/infra/config.yaml', CREDENTIALS);
   await cloud.outOfBand('POST', '/v3/folders', { parent: ORG, displayName: 'F' });
-  const imported = await cloud.run(['import', '--from', ORG, '--stack', 'prod', ...reading(cloud)]);
+  const imported = await cloud.run(['import', '--no-short', '--from', ORG, '--stack', 'prod', ...reading(cloud)]);
   expectExit(imported, 0);
   expect(imported.stdout).not.toContain('Left out: what a playbook can not declare');
   cloud.writeText('org.yaml', imported.stdout);
@@ -49,7 +49,7 @@ it('at an endpoint, names that Google would not take are imported', async () => 
 it('an imported playbook has nothing to do; adopting it owns it all', async () => {
   const cloud = await withWorld();
   const before = treeOf(cloud.folder);
-  const imported = await cloud.run(['import', '--from', ORG, '--stack', 'prod', ...reading(cloud)]);
+  const imported = await cloud.run(['import', '--no-short', '--from', ORG, '--stack', 'prod', ...reading(cloud)]);
   expectExit(imported, 0);
   expect(cloud.writes).toEqual([]);
   expect(changesBetween(before, treeOf(cloud.folder))).toEqual([]);
@@ -68,10 +68,10 @@ it('an imported playbook has nothing to do; adopting it owns it all', async () =
 
 it('--out writes the playbook only to a file, --format json wraps it', async () => {
   const cloud = await withWorld();
-  const human = await cloud.run(['import', '--folder', '10', ...reading(cloud), '--out', 'shared.yaml']);
+  const human = await cloud.run(['import', '--no-short', '--folder', '10', ...reading(cloud), '--out', 'shared.yaml']);
   expectExit(human, 0);
   expect(human.stdout).toBe('');
-  const json = await cloud.json('import', '--from', 'folders/10', ...reading(cloud));
+  const json = await cloud.json('import', '--no-short', '--from', 'folders/10', ...reading(cloud));
   expect(json).toMatchObject({
     command: 'import',
     scope: 'folders/10',
@@ -80,9 +80,9 @@ it('--out writes the playbook only to a file, --format json wraps it', async () 
   });
 });
 
-it("--short writes the manual's form, whose plan changes nothing", async () => {
+it("import writes the manual's form, whose plan changes nothing", async () => {
   const cloud = await withWorld();
-  expectExit(await cloud.run(['import', '--folder', '10', ...reading(cloud), '--short', '--out', 'short.yaml']), 0);
+  expectExit(await cloud.run(['import', '--folder', '10', ...reading(cloud), '--out', 'short.yaml']), 0);
   expect(cloud.readText('short.yaml')).toMatch(/^apiVersion: infra\/v1\n.*- step: \w+\n {4}action: google\./ms);
   const planned = await cloud.run(['plan', 'short.yaml', '--format', 'json']);
   expectExit(planned, 0);
@@ -119,7 +119,7 @@ it('inventory lists a scope whole, or fails', async () => {
   });
   const failed = await cloud.fail(['inventory', '--from', 'folders/10', ...reading(cloud)]);
   expectExit(failed, 4);
-  expectExit(await cloud.fail(['import', '--from', 'folders/10', ...reading(cloud)]), 4);
+  expectExit(await cloud.fail(['import', '--no-short', '--from', 'folders/10', ...reading(cloud)]), 4);
 });
 
 it('needs a scope and an auth', async () => {
@@ -129,7 +129,7 @@ it('needs a scope and an auth', async () => {
     [['inventory', '--from', 'folders/x', ...reading(cloud)], 'USAGE', 3],
     [['inventory', '--from', 'folders/1', '--folder', '2', ...reading(cloud)], 'USAGE', 3],
     [['inventory', '--from', 'folders/10'], 'AUTH_REQUIRED', 4],
-    [['import', '--from', 'folders/10', '--provider', 'yandex'], 'AUTH_REQUIRED', 4],
+    [['import', '--no-short', '--from', 'folders/10', '--provider', 'yandex'], 'AUTH_REQUIRED', 4],
     [['inventory', '--from', 'folders/10', '--credential', 'x'], 'UNKNOWN_CREDENTIAL', 3],
     [
       ['inventory', '--from', 'folders/10', '--credential', 'reader', '--endpoint', 'http://u:p@127.0.0.1:1'],
@@ -151,7 +151,7 @@ it.each([
   ['https://console.cloud.google.com/welcome?project=acme-web', 'projects/acme-web'],
 ])('accepts a common spelling of a scope: %s', async (from, scope) => {
   const cloud = await withWorld();
-  const imported = await cloud.run(['import', '--from', from, ...reading(cloud), '--format', 'json']);
+  const imported = await cloud.run(['import', '--no-short', '--from', from, ...reading(cloud), '--format', 'json']);
   expectExit(imported, 0);
   expect(JSON.parse(imported.stdout)).toMatchObject({ scope });
 });

@@ -20,7 +20,7 @@ test("import takes one of Google's resources", async () => {
   );
   await cloud.outOfBand('POST', '/storage/v1/b?project=acme-shop', { name: 'acme-logs' }, 'storage');
   cloud.clock.advance(600_000);
-  const imported = (words: string) => run(`import ${words} --credential gcp_adc --stack shop --short`);
+  const imported = (words: string) => run(`import ${words} --credential gcp_adc --stack shop`);
 
   for (const words of [
     TOPIC,
@@ -38,7 +38,7 @@ test("import takes one of Google's resources", async () => {
     [`orders --kind pubsub.topics,secretmanager.secrets --from ${SHOP}`, 'names 2 resources'],
     ['gs://acme-logs', 'A scope is missing'],
     [`--kind bucket --from ${SHOP}`, '"storage.buckets"'],
-    [`google_pubsub_topic.orders ${TOPIC}`, 'infra import <resource> --short'],
+    [`google_pubsub_topic.orders ${TOPIC}`, 'infra import <resource>'],
   ])
     expect((await imported(words)).stderr).toContain(error);
   expect(writes()).toEqual([]);
@@ -51,7 +51,7 @@ test("import takes one of Yandex's resources, with the steps that it needs", asy
       ...`vpc subnet create --name sub${n} --network-name net --zone ru-central1-a --range 10.${n}.0.0/24`.split(' '),
     );
   const { stdout } = await cloud.run(
-    `import sub2 --provider yandex --folder ${FOLDER} --credential sandbox`.split(' '),
+    `import sub2 --no-short --provider yandex --folder ${FOLDER} --credential sandbox`.split(' '),
   );
   expect(stdout.match(/(?<=- step: ).*/g)).toEqual(['net', 'sub2']);
   cloud.writeText('one.yaml', stdout);
@@ -68,7 +68,7 @@ test('the apply of one import prunes nothing of another', async () => {
   };
   for (const name of [TOPIC, `${SHOP}/topics/mails`]) {
     await cloud.outOfBand('PUT', `/v1/${name}`, {}, 'pubsub');
-    cloud.writeText('one.yaml', (await run(`import ${name} --credential gcp_adc --stack shop --short`)).stdout);
+    cloud.writeText('one.yaml', (await run(`import ${name} --credential gcp_adc --stack shop`)).stdout);
     await changesOf('adopt one.yaml');
     expect(await changesOf('plan one.yaml')).toEqual(['none']);
   }

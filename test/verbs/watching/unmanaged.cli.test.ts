@@ -101,7 +101,7 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const reach = `--from ${SHOP} --credential reader --endpoint ${cloud.emulator.url}`;
-  const { playbook, steps } = await cloud.report(`import ${reach} --unmanaged --stack found`);
+  const { playbook, steps } = await cloud.report(`import --no-short ${reach} --unmanaged --stack found`);
   expect(steps).toBe(2);
   expect(playbook).toMatch(/- step: \S*gpu.1\n +action: google.compute.instances.ensure/);
   cloud.writeText('found.yaml', playbook);
@@ -122,7 +122,7 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
   for (const verb of ['inventory', 'import'])
     expect((await cloud.run([verb, ...reach.split(' ')])).stdout).toContain('covers only some kinds');
   await byHand(cloud, 'ann', `POST serviceusage v1/${SHOP}/services/iam.googleapis.com:enable`);
-  const whole = (await cloud.report(`import ${reach} --kind all`)).playbook;
+  const whole = (await cloud.report(`import --no-short ${reach} --kind all`)).playbook;
   expect(whole).toMatch(/iam\.googleapis\.com[\s\S]*gpu-1/);
   expect(whole).not.toContain('enabled APIs');
 });

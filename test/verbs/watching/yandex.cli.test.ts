@@ -41,7 +41,7 @@ test('an imported step names its owned dependency by its step, and an untracked 
     unmanaged: [{ name: 'stray' }],
   });
   const { playbook, steps } = await cloud.json(
-    `import --provider yandex --from ${FOLDER} --credential sandbox --unmanaged`,
+    `import --no-short --provider yandex --from ${FOLDER} --credential sandbox --unmanaged`,
   );
   expect([steps, playbook]).toEqual([1, expect.stringContaining('network_dependency: main_net')]);
   cloud.writeText('found.yaml', playbook);

@@ -91,7 +91,10 @@ test("Google's samples for Terraform, as an import writes them", async () => {
     const cwd = temporaryFolder();
     const { state } = JSON.parse(gunzipSync(readFileSync(join(sample, 'recording.json.gz'))).toString());
     writeFileSync(join(cwd, 'terraform.tfstate'), JSON.stringify(state));
-    const imported = await infraInside(['import', '--from-terraform', 'terraform.tfstate', '--stack', 'twin'], { cwd });
+    const imported = await infraInside(
+      ['import', '--no-short', '--from-terraform', 'terraform.tfstate', '--stack', 'twin'],
+      { cwd },
+    );
     if (imported.code !== 0) continue;
     writeFileSync(join(cwd, 'imported.yaml'), imported.stdout);
     const { stdout } = await infraInside(['validate', 'imported.yaml', '--format', 'json'], { cwd });

@@ -123,8 +123,8 @@ const COMMANDS: Readonly<Record<string, (report: Report) => readonly string[]>> 
     ...grants(report),
   ],
   [`inventory --from ${ORG} ${READER}`]: stated('resources', 'kind', 'id'),
-  [`import --from ${SHOP} ${READER}`]: actions,
-  [`import --from ${SHOP} --kind all ${READER}`]: actions,
+  [`import --no-short --from ${SHOP} ${READER}`]: actions,
+  [`import --no-short --from ${SHOP} --kind all ${READER}`]: actions,
   [`why ${ANN} playbook.yaml --grants`]: stated('roles', 'resource', 'role'),
   [`doctor --provider google --from ${SHOP} ${READER}`]: stated('checks', 'name', 'status'),
 };

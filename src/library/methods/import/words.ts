@@ -10,7 +10,11 @@ const EXAMPLE = 'write --set NAME=WORD, such as --set env=prod';
 /** The words of an import's `--set`. Throws DiagnosticError. */
 export function wordsToSet({ sets, short }: Call['flags']): Words {
   if (sets.length > 0 && !short)
-    throw failure('USAGE', '--set makes a word a variable, and only a short playbook has variables.', 'add --short');
+    throw failure(
+      'USAGE',
+      '--set makes a word a variable, and only a short playbook has variables.',
+      'leave --no-short out',
+    );
   const words = new Map<string, string>();
   for (const given of new Set(sets)) {
     const [name = '', word = ''] = given.split(/=(.*)/s);

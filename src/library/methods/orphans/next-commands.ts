@@ -52,7 +52,7 @@ async function importsOf(run: OpenedCall, unmanaged: UnmanagedReport, model: Own
       const homes = new Set([scope, ...(byScope.get(scope) ?? []).flatMap(({ home }) => home ?? [])]);
       const owners = new Set([...homes].flatMap((home) => claims.get(home) ?? []).map(({ stack }) => stack));
       const words = ['--provider', provider, ...stackWords([...owners], stacks), ...flagWords(flags, 'fromTerraform')];
-      const command = infra('import', '--unmanaged', '--from', scope, ...words, '--short');
+      const command = infra('import', '--unmanaged', '--from', scope, ...words);
       importCommands.push(completeCommands({ ...run, loaded: null }, command));
     }
   }

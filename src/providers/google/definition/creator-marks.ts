@@ -47,7 +47,7 @@ export interface Origin {
   readonly usesNothing?: true;
   /** The manager's own service. It may put its labels on the manager too, which a person has made. */
   readonly service?: string;
-  /** A default whose settings matter for safety, so that `import --short` gives it a step. */
+  /** A default whose settings matter for safety, so that a short import gives it a step. */
   readonly isSafeguard?: true;
   readonly marks: readonly Mark[];
 }

@@ -43,7 +43,7 @@ export interface ListedStep
   readonly shown?: string;
   /** Inputs to drop if `plan` would refuse their live values. Any other refused input drops the step. */
   readonly droppable?: readonly string[];
-  /** The pipeline that deploys the resource, and the fields that `--short` leaves to it. */
+  /** The pipeline that deploys the resource, and the fields that a short import leaves to it. */
   readonly deployed?: { readonly by: string; readonly paths: readonly string[] } | null;
 }
 

@@ -137,7 +137,7 @@ interface Wanted {
   readonly selectionOf: (kind: string) => Selection;
 }
 
-/** Without `--short` and `--kind all`, the usual kinds count as named. */
+/** Under `--no-short` without `--kind all`, the usual kinds count as named. */
 function selectionsOf(
   { kinds = [], isShort }: Pick<DraftRequest, 'kinds' | 'isShort'>,
   widen: (kind: string) => readonly string[],

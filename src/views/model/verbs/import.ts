@@ -6,8 +6,6 @@ import { count } from '../../text.ts';
 import { endingTexts } from '../ending.ts';
 
 export interface ImportReport extends ImportResult {
-  /** It has NoETL's syntax, and the playbooks beside it have not. */
-  readonly advisesShort?: boolean;
   /** Lines about the values that a second environment must set, or would keep. */
   readonly aboutOtherStacks?: readonly string[];
   /** Set under `--from-terraform`. */
@@ -42,12 +40,11 @@ export function importNotes(report: ImportReport, file: string | null): readonly
   return [`${file === null ? '' : `Wrote ${file}: `}${counts}`, ...others, ...(report.aboutOtherStacks ?? [])];
 }
 
-function scopeNotes({ scope, steps, leftOut, notSearched = [], advisesShort }: ImportReport): readonly string[] {
+function scopeNotes({ scope, steps, leftOut, notSearched = [] }: ImportReport): readonly string[] {
   const left = leftOut.reduce((sum, { what }) => sum + what.length, 0);
   return [
     `${count(steps, 'step')} for ${scope}${left === 0 ? '' : `; ${left} left out, as the playbook's comment says`}.`,
     ...partialListLines(notSearched),
-    ...(advisesShort ? ["This is NoETL's syntax. For infra/v1, as in your playbooks, add --short."] : []),
   ];
 }
 

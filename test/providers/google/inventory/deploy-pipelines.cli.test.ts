@@ -22,7 +22,7 @@ test('a short import leaves the deploys to their pipelines, and an edit rolls no
   for (const edited of ['jobs/migrate', 'services/storefront']) {
     expect(cloud.writes).toContain(`PATCH /v2/${LOCATION}/${edited}`);
   }
-  const { playbook } = await importWith(cloud, '--kind run.jobs --kind run.services');
+  const { playbook } = await importWith(cloud, '--kind run.jobs --kind run.services --no-short');
   expect(playbook).toContain(`migrate:${'1'.repeat(40)}`);
   expect(playbook).not.toContain('0'.repeat(40));
 });
@@ -40,7 +40,7 @@ test("a service account's deploy with plain gcloud is a pipeline's, unlike a per
     add('by-hand', 'gcloud', 'ann@acme.example');
     add('other-tool', 'terraform', account);
   };
-  const { cloud, imported } = await firstRun(await openOn(withPart(addServices, 0)), '--kind run.services --short');
+  const { cloud, imported } = await firstRun(await openOn(withPart(addServices, 0)), '--kind run.services');
   expect(imported.playbook).toContain('# Deployed by a service account with gcloud.');
   await become(cloud, withPart(addServices, 1));
   expect((await findings(cloud)).map((line) => line.replace(/.*\//, '')).sort()).toEqual([
@@ -51,7 +51,7 @@ test("a service account's deploy with plain gcloud is a pipeline's, unlike a per
 });
 
 test("a plain import pins the image, and drift's hint names each field of the deploy", async () => {
-  const { cloud, imported } = await firstRun(await openOn(withPart(addPipelines, 0)), '--kind run.services');
+  const { cloud, imported } = await firstRun(await openOn(withPart(addPipelines, 0)), '--kind run.services --no-short');
   expect(imported.playbook).not.toContain('create_only');
   await become(cloud, withPart(addPipelines, 1));
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json']);
@@ -60,10 +60,8 @@ test("a plain import pins the image, and drift's hint names each field of the de
 
 test("Firebase's functions are left out, and naming their kind leaves their code to Firebase", async () => {
   const cloud = await openOn(withPart(addFirebase, 0));
-  expect((await importWith(cloud, '--kind all --short')).playbook).toContain(
-    "what Firebase's command line deploys (1)",
-  );
-  await firstRun(cloud, '--kind cloudfunctions.functions --short');
+  expect((await importWith(cloud, '--kind all')).playbook).toContain("what Firebase's command line deploys (1)");
+  await firstRun(cloud, '--kind cloudfunctions.functions');
   await become(cloud, withPart(addFirebase, 1));
   const { resources } = await cloud.report('drift playbook.yaml');
   expect(resources).toMatchObject([
@@ -92,7 +90,7 @@ test('a short import leaves a variable with the deployed commit to the pipeline,
       template: { containers: [{ image: `gcr.io/acme-shop/api:main-${commit}`, env }] },
     });
   };
-  const { cloud, imported } = await firstRun(await openOn(withPart(addService, 0)), '--kind run.services --short');
+  const { cloud, imported } = await firstRun(await openOn(withPart(addService, 0)), '--kind run.services');
   expect(imported.playbook.match(/containers\.env\[\w+\]/g)).toEqual(['containers.env[GIT_SHA]']);
   await become(cloud, withPart(addService, 1));
   expect(await findings(cloud)).toEqual([expect.stringMatching(/acme-shop unmanaged/)]);

@@ -8,7 +8,7 @@ import { withPart } from './support/lived-in/tools.ts';
 
 /** Imports the kind on day 0, and reports on day 1. */
 async function nextDay(kind: string, addPart: (project: Project, day: number) => void) {
-  const { cloud, imported } = await firstRun(await openOn(withPart(addPart, 0)), `--kind ${kind} --short`);
+  const { cloud, imported } = await firstRun(await openOn(withPart(addPart, 0)), `--kind ${kind}`);
   await become(cloud, withPart(addPart, 1));
   const { resources } = await cloud.report('drift playbook.yaml');
   return { cloud, playbook: imported.playbook, resources };

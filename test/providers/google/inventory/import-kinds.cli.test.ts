@@ -47,7 +47,7 @@ async function discover(cloud: Cloud, verb: string, ...flags: readonly string[])
 }
 
 async function importedActions(cloud: Cloud, ...flags: readonly string[]) {
-  const imported = await discover(cloud, 'import', ...flags);
+  const imported = await discover(cloud, 'import', '--no-short', ...flags);
   expectExit(imported, 0);
   expect(imported.json.diagnostics).toEqual([]);
   cloud.writeText('imported.yaml', imported.json.playbook);
@@ -86,7 +86,7 @@ it('warns of a refused list, and finds nothing where the API is off', async () =
 });
 
 it('counts one step in the singular', async () => {
-  const imported = await discover(await openProject(), 'import', '--kind', 'project');
+  const imported = await discover(await openProject(), 'import', '--no-short', '--kind', 'project');
   expect(imported.stderr).toContain('1 step for');
 });
 
@@ -101,7 +101,7 @@ it("gives each of a cluster's pools one step, and none to a pool that GKE manage
   const nodePools = [{ name: 'web' }, { name: 'nap-1', autoscaling: { enabled: true, autoprovisioned: true } }];
   const name = `${PROJECT}/locations/europe-west1/clusters/main`;
   await applySteps(cloud, [google('cluster', 'container.clusters.ensure', { name, nodePools })]);
-  const { json } = await discover(cloud, 'import', '--kind', 'container.clusters');
+  const { json } = await discover(cloud, 'import', '--no-short', '--kind', 'container.clusters');
   expect(json.playbook.match(/action: \S+/g)).toEqual([
     'action: google.container.clusters.ensure',
     'action: google.container.clusters.nodePools.ensure',

@@ -20,10 +20,10 @@ const stepsOf = (playbook: string) => playbook.replace(/^#.*\n/gm, '');
 
 test('--kind all leaves out what a cluster manages, and naming the kind brings it in', async () => {
   const cloud = await openOn(clusterOn(0));
-  const all = stepsOf((await importWith(cloud, '--kind all')).playbook);
+  const all = stepsOf((await importWith(cloud, '--kind all --no-short')).playbook);
   expect(all).toMatch(/default-allow-ssh[\s\S]*nodePools\/default-pool/);
   expect(all).not.toContain('gke-apps');
-  const named = stepsOf((await importWith(cloud, '--kind all --kind compute.firewalls --short')).playbook);
+  const named = stepsOf((await importWith(cloud, '--kind all --kind compute.firewalls')).playbook);
   expect(named).toContain('gke-apps-f26e689e-all');
   expect(named).not.toContain('compute.disks');
   const inventory = await discover(cloud, 'inventory --kind all');
@@ -32,7 +32,7 @@ test('--kind all leaves out what a cluster manages, and naming the kind brings i
 });
 
 test('an adopted resource of a cluster is to be forgotten, and a prune names the cluster', async () => {
-  const kinds = '--kind compute.disks --kind compute.firewalls --short';
+  const kinds = '--kind compute.disks --kind compute.firewalls';
   const { cloud, imported } = await firstRun(await openOn(clusterOn(0)), kinds);
   await become(cloud, clusterOn(1));
   const toForget = (name: string) =>
@@ -42,7 +42,7 @@ test('an adopted resource of a cluster is to be forgotten, and a prune names the
 
   // Each import has a name of its own, and this one takes the place of the first.
   const name = /import-projects-[\w-]+/;
-  const { playbook } = await importWith(cloud, '--short');
+  const { playbook } = await importWith(cloud);
   cloud.writeText('playbook.yaml', playbook.replace(name, name.exec(imported.playbook)?.[0] ?? ''));
   expect((await cloud.report('orphans playbook.yaml')).diagnostics).toContainEqual(toForget('f26e689e-all'));
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
@@ -62,7 +62,7 @@ test('an adopted resource of a cluster is to be forgotten, and a prune names the
 });
 
 test('drift names the parts of an adopted cluster that it does not read', async () => {
-  const { cloud } = await firstRun(await openOn(clusterOn(0)), '--kind container.clusters');
+  const { cloud } = await firstRun(await openOn(clusterOn(0)), '--kind container.clusters --no-short');
   const unchecked = async () => JSON.stringify((await cloud.report('drift playbook.yaml')).not_checked);
   expect(await unchecked()).toContain("GKE's nodes");
   expect(await unchecked()).not.toContain('default-pool');
@@ -74,7 +74,7 @@ test('drift names the parts of an adopted cluster that it does not read', async 
 });
 
 test("a function's new source is drift until it is adopted, and infra's own deployment is none", async () => {
-  const { cloud } = await firstRun(await openOn(shopOn(0)), '--kind cloudfunctions.functions --short');
+  const { cloud } = await firstRun(await openOn(shopOn(0)), '--kind cloudfunctions.functions');
   const project = shopOn(0);
   project.set(`${LOCATION}/functions/export`, 'buildConfig.source.storageSource.generation', '2');
   await become(cloud, project);
@@ -120,7 +120,7 @@ test("look-alikes are people's, and so is a new account that the search lacks", 
 
 test("a managed bucket whose policy can't be read is named", async () => {
   const project = new Project();
-  const { cloud } = await firstRun(await openOn(project), '--kind project');
+  const { cloud } = await firstRun(await openOn(project), '--kind project --no-short');
   project.bucket('manager', `${ID}_cloudbuild`);
   await become(cloud, project);
   cloud.deny('_cloudbuild/iam');
@@ -129,7 +129,7 @@ test("a managed bucket whose policy can't be read is named", async () => {
 });
 
 test("drift names a function's code that no baseline has, until the function is updated", async () => {
-  const { cloud } = await firstRun(await openOn(shopOn(0)), '--kind cloudfunctions.functions --short');
+  const { cloud } = await firstRun(await openOn(shopOn(0)), '--kind cloudfunctions.functions');
   rewriteMemory(cloud, (memory) => ({
     ...memory,
     baseline: omit(memory.baseline ?? {}, ['buildConfig.source.storageSource']),
@@ -147,7 +147,7 @@ test("a person's machine keeps its network, even if it is named like a node", as
   const project = clusterOn(0);
   project.compute('safeguard', 'global/networks/default', { autoCreateSubnetworks: true });
   project.machine('person', 'gke-bastion');
-  const { cloud } = await firstRun(await openOn(project), '--kind compute.networks');
+  const { cloud } = await firstRun(await openOn(project), '--kind compute.networks --no-short');
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
   expect(stdout).toContain('gke-bastion');
   expect(stdout).not.toContain('gke-apps');
@@ -187,7 +187,7 @@ test("one command has the APIs of all unread resources, if the caller's own proj
   disable(cloud, '/dashboards', 'monitoring.googleapis.com', NUMBER);
   for (const [api, path] of Object.entries({ cloudtasks: '/queues', workflows: '/workflows', iam: '/serviceAccounts' }))
     disable(cloud, path, `${api}.googleapis.com`, '990011223344');
-  const { diagnostics } = await importWith(cloud, '--kind all');
+  const { diagnostics } = await importWith(cloud, '--kind all --no-short');
   const commands = JSON.stringify(diagnostics)
     .replaceAll('.googleapis.com', '')
     .match(/gcloud services enable [^"]+/g);

@@ -57,7 +57,7 @@ describe('the import of one resource', () => {
   const opened = rewinding(() => openOn(couriers(0)));
   const importOne = async (operand: string) => {
     const cloud = await opened();
-    return cloud.report(`import ${operand} --stack shop --short --credential me --endpoint ${cloud.emulator.url}`);
+    return cloud.report(`import ${operand} --stack shop --credential me --endpoint ${cloud.emulator.url}`);
   };
 
   test.each([

@@ -59,7 +59,7 @@ describe.each([
 test("the first run only reads, and its requests grow no faster than the project's resources", async () => {
   const requestsFor = async (teams: number) => {
     const cloud = await openOn(shopOn(0, teams));
-    await importWith(cloud, '--kind all --short');
+    await importWith(cloud, '--kind all');
     const sent = [...cloud.requests];
     expect(cloud.writes).toEqual([]);
     await cloud.report('adopt playbook.yaml');

@@ -66,7 +66,7 @@ function asReturned(): Project {
 
 type Step = { readonly input: { readonly name?: string } };
 
-describe.each(['--short', ''])('import --kind all %s', (flag) => {
+describe.each(['', '--no-short'])('import --kind all %s', (flag) => {
   test('writes each setting in one form, and is only warned that nothing is adopted yet', async () => {
     const cloud = await openOn(asReturned());
     const { playbook } = await importWith(cloud, `--kind all ${flag}`.trim());
@@ -90,10 +90,10 @@ describe.each(['--short', ''])('import --kind all %s', (flag) => {
 
 test('the imported clusters are created again, each with its own pools', async () => {
   const cloud = await openOn(asReturned());
-  const { playbook } = await importWith(cloud, '--kind container.clusters --short');
+  const { playbook } = await importWith(cloud, '--kind container.clusters');
   cloud.writeText('playbook.yaml', playbook.replace(/(clusters\/|(name|cluster): )(standard|auto)\b/g, '$&-2'));
   await cloud.applied();
-  const again = await importWith(cloud, '--kind container.clusters --short');
+  const again = await importWith(cloud, '--kind container.clusters');
   expect(again.playbook.match(/machineType: e2-standard-4/g)).toHaveLength(2);
   expect(again.playbook.match(/nodePools\.ensure/g)).toHaveLength(2);
 });
@@ -101,7 +101,7 @@ test('the imported clusters are created again, each with its own pools', async (
 test('the comment names a failed resource, and promises no empty plan', async () => {
   const project = asReturned();
   project.set('clusters/auto', 'status', 'ERROR');
-  const { playbook } = await importWith(await openOn(project), '--kind container.clusters');
+  const { playbook } = await importWith(await openOn(project), '--kind container.clusters --no-short');
   expect(playbook).not.toContain('changes nothing');
   expect(playbook).toMatch(/as failed.*\n(#.*\n)?# +projects\S+clusters\/auto\n/);
   expect(playbook).toContain('# Google reports a failure: status is ERROR.');
@@ -110,7 +110,7 @@ test('the comment names a failed resource, and promises no empty plan', async ()
 test('for the removed step of an adopted resource, forget is named before --prune', async () => {
   const project = new Project();
   for (const id of ['orders', 'refunds']) project.add('person', 'pubsub', `${PROJECT}/topics/${id}`);
-  const { cloud, imported } = await firstRun(await openOn(project), '--kind pubsub.topics --short');
+  const { cloud, imported } = await firstRun(await openOn(project), '--kind pubsub.topics');
   const clearing = imported.playbook.replace('reconcile: enforce', '$&\n  dropped_fields: clear');
   cloud.writeText('playbook.yaml', clearing.replace(/ {2}- step: topic_refunds[\s\S]*/, ''));
   for (const verb of ['plan', 'drift', 'destroy'])

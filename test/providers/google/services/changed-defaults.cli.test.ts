@@ -108,7 +108,7 @@ test('no clean-up deletes the default sink or bucket, and an import gives them s
   expect(urns).toHaveLength(2);
   const { reasons, file } = await cleanUp(cloud, urns);
   expect([file, reasons.match(/no way to delete it/g)?.length]).toEqual([null, 2]);
-  const { playbook } = await reportBeside(cloud, `import --unmanaged --from ${SHOP}`);
+  const { playbook } = await reportBeside(cloud, `import --no-short --unmanaged --from ${SHOP}`);
   expect(playbook).toMatch(/retentionDays: 1\b.*disabled: true/s);
 });
 

@@ -11,7 +11,7 @@ test("a dataset's tables are counted, until a stack has one of them", async () =
   expect(JSON.stringify(orphans)).toContain('tables of datasets');
 
   await become(cloud, withPart(addDbt, 0));
-  const { claimed } = await firstRun(cloud, '--kind all');
+  const { claimed } = await firstRun(cloud, '--kind all --no-short');
   expect(claimed.filter((key) => key.includes('/tables/'))).toHaveLength(2);
   await become(cloud, withPart(addDbt, 1));
   const { unmanaged } = await cloud.report('orphans playbook.yaml --unmanaged');

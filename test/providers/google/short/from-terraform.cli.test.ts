@@ -45,9 +45,9 @@ describe.each(['landing-zone', 'web-service'])('%s', (name) => {
     ['the organisation', ['--from', ORG]],
   ])('from %s, the short form has the same resources and changes none', async (_, flags) => {
     const cloud = await standing(name);
-    await imported(cloud, flags, SECRETS);
+    await imported(cloud, [...flags, '--no-short'], SECRETS);
     const long = await planned(cloud, [], SECRETS);
-    const text = await imported(cloud, [...flags, '--short'], SECRETS);
+    const text = await imported(cloud, flags, SECRETS);
     expect(text.match(/^ {6}name: projects\/.*/gm)).toBeNull();
     const short = await planned(cloud, [], SECRETS);
     // A private connection manages its peering.
@@ -65,7 +65,7 @@ test.each([
   ['a project', ['--from', 'projects/acme-shop', '--kind', 'all']],
 ])('from %s, other values alone build a second environment beside the first', async (_, flags) => {
   const cloud = await standing('web-service');
-  const playbook = parse(await imported(cloud, [...flags, '--short'], SECRETS));
+  const playbook = parse(await imported(cloud, flags, SECRETS));
   expect(playbook.workload).toMatchObject({ project: 'acme-shop', region: 'europe-west1' });
   if (flags.includes('--from')) {
     // Only a state tells that the user has a password, and PostgreSQL makes no user without one.

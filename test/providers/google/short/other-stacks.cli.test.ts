@@ -51,7 +51,7 @@ const runImport = (cloud: Cloud, ...flags: string[]) =>
   cloud.run(['import', '--from-terraform', 'tf.json', ...reading(cloud), ...flags]);
 
 async function imported(cloud: Cloud, ...flags: string[]) {
-  const ended = await runImport(cloud, '--short', ...flags);
+  const ended = await runImport(cloud, ...flags);
   expectExit(ended, 0);
   cloud.writeText('playbook.yaml', ended.stdout);
   return { ...parse(ended.stdout), text: ended.stdout, report: ended.stderr.replace(/\s+/g, ' ') };
@@ -202,9 +202,9 @@ describe("a project's number", () => {
     expectExit(await cloud.run(['plan', 'playbook.yaml', '--offline', ...STAGE]), 3);
   });
 
-  test('needs no step if no step has it, or without --short', async () => {
+  test('needs no step if no step has it, or in the long form', async () => {
     expect((await imported(await open(source, moving(topic('a'))), ...PART)).workflow).toHaveLength(1);
-    expect((await runImport(await open(source, ...users), ...PART)).stdout).not.toContain('describe');
+    expect((await runImport(await open(source, ...users), ...PART, '--no-short')).stdout).not.toContain('describe');
   });
 
   test('counts as declared under --live', async () => {
@@ -280,7 +280,7 @@ describe('--set NAME=WORD', () => {
   test('works in an import of a project too, and stays out of the printed command', async () => {
     const cloud = await open();
     await cloud.outOfBand('PUT', `/v1/${P}/topics/prod-orders`, {}, 'pubsub');
-    const flags = ['--kind', 'pubsub.topics', '--short', '--set', 'env=prod', '--out', 'playbook.yaml'];
+    const flags = ['--kind', 'pubsub.topics', '--set', 'env=prod', '--out', 'playbook.yaml'];
     const ended = await cloud.run(['import', '--from', P, ...reading(cloud), ...flags]);
     expectExit(ended, 0);
     expect(ended.stderr).not.toContain('--set');
@@ -315,16 +315,16 @@ describe('--set NAME=WORD', () => {
     const cloud = await open(topic('prod-orders'), grant({}));
     cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [p.yaml], workload: [prod.yaml] } }\n');
     cloud.writeText('prod.yaml', 'tier: gold\n');
-    const ended = await runImport(cloud, '--short', ...sets.flatMap((one) => ['--set', one]));
+    const ended = await runImport(cloud, ...sets.flatMap((one) => ['--set', one]));
     expectExit(ended, 3);
     expect([ended.stdout, ended.stderr.replace(/\s+/g, ' ')]).toEqual(['', expect.stringContaining(why)]);
   });
 
-  test.each([[['--from-terraform', 'tf.json']], [['--from', P]]])('needs --short, with %j', async (from) => {
+  test.each([[['--from-terraform', 'tf.json']], [['--from', P]]])('needs the short form, with %j', async (from) => {
     const cloud = await open(topic('prod-orders'));
-    const ended = await cloud.run(['import', ...from, ...reading(cloud), '--set', 'env=prod']);
+    const ended = await cloud.run(['import', ...from, ...reading(cloud), '--no-short', '--set', 'env=prod']);
     expectExit(ended, 3);
-    expect([ended.stderr, cloud.emulator.requests]).toEqual([expect.stringContaining('add --short'), []]);
+    expect([ended.stderr, cloud.emulator.requests]).toEqual([expect.stringContaining('leave --no-short out'), []]);
   });
 });
 

@@ -23,7 +23,10 @@ function runImport(cloud: Cloud, state: string, env = {}) {
     '--format',
     'json',
   ];
-  return cloud.run(['import', '--from-terraform', 'tf.json', ...flags], { ...env, INFRA_ALLOW_ENDPOINT: '' });
+  return cloud.run(['import', '--no-short', '--from-terraform', 'tf.json', ...flags], {
+    ...env,
+    INFRA_ALLOW_ENDPOINT: '',
+  });
 }
 
 export async function importLive(cloud: Cloud, state: string, env = {}) {

@@ -99,7 +99,16 @@ it('imports a zonal cluster and its pool once, under locations/', async () => {
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const kinds = ['--kind', 'container.clusters', '--kind', 'container.clusters.nodePools'];
-  const command = ['import', '--from', PROJECT, '--credential', 'reader', '--endpoint', cloud.emulator.url];
+  const command = [
+    'import',
+    '--no-short',
+    '--from',
+    PROJECT,
+    '--credential',
+    'reader',
+    '--endpoint',
+    cloud.emulator.url,
+  ];
   const namesIn = async (...flags: string[]) => {
     const imported = await cloud.run([...command, ...flags]);
     expectExit(imported, 0);

@@ -40,6 +40,6 @@ test("an imported CDN policy's age of 0 for signed URLs is no update", async () 
   const cdn_policy = [{ cache_mode: 'CACHE_ALL_STATIC', signed_url_cache_max_age_sec: 0 }];
   const backend = { id: `${buckets}/static`, project, name: 'static', bucket_name: 'acme-static', enable_cdn: true };
   const state = stateOf([stored('compute_backend_bucket.static', { ...backend, cdn_policy })]);
-  const report = await reportBeside(cloud, 'import --from-terraform - --live --stack prod', state);
+  const report = await reportBeside(cloud, 'import --no-short --from-terraform - --live --stack prod', state);
   expect(report.plan).toMatchObject({ steps: 1, differing: [] });
 });

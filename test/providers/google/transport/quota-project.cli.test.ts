@@ -183,7 +183,7 @@ test('after init, doctor, inventory and import sign in as the playbook does', as
   expect(doctor.stdout).not.toContain('API_DISABLED');
   expect((await run('doctor')).stdout).toMatch(/skipped +yandex availability/);
   expect((await run(`inventory ${scope} --kind project`)).stdout).toContain('acme-shop');
-  await run(`import ${scope} --kind project --short --out found.yaml`);
+  await run(`import ${scope} --kind project --out found.yaml`);
   expect(cloud.readText('found.yaml')).toContain('auth: { type: gcp_adc }\nworkflow');
 
   for (const stack of ['dev', 'prod']) {

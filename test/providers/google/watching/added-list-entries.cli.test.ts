@@ -60,7 +60,7 @@ test.each([
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const imported = await cloud.report(
-    `import --from ${ORG} --unmanaged --credential reader --endpoint ${cloud.emulator.url}`,
+    `import --no-short --from ${ORG} --unmanaged --credential reader --endpoint ${cloud.emulator.url}`,
   );
   expect(imported.playbook.match(/firewallPolicies.rules.ensure/g)).toHaveLength(3);
 

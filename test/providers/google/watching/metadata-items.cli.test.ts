@@ -74,7 +74,7 @@ test('no report, import or clean-up shows a key, its user or a script', async ()
   const outputs = [
     await cloud.run([...`${ORPHANS} -v --who`.split(' '), ...files.flatMap((file) => ['--out', file])]),
     await cloud.run(`${ORPHANS} --format ndjson`.split(' ')),
-    await beside(cloud, `import --unmanaged --from ${SHOP} -v`),
+    await beside(cloud, `import --no-short --unmanaged --from ${SHOP} -v`),
   ];
   expect(outputs[0]?.stdout).toContain(SAM.fingerprint);
   expect(outputs[2]?.stderr).toContain('compute.projects.metadata step declares one');

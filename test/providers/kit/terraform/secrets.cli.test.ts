@@ -62,7 +62,7 @@ test('the state has its six canaries', () => {
   expect(CANARIES).toHaveLength(6);
 });
 
-test.each([...LINES, `${LINES.at(-1)} --short --format json`])(
+test.each([...LINES, `${LINES.at(-1)} --no-short --format json`])(
   '%s shows no secret of a state, in any format',
   async (line) => {
     const { code, stdout, leaks } = await leaksOfRun(line, STATE);

@@ -41,7 +41,9 @@ test('keys that no stack owns are unmanaged, and their import changes nothing', 
     ['access_key', 'authorized_key'],
     3,
   ]);
-  const found = await cloud.json(`import --provider yandex --folder ${FOLDER} --credential sandbox --unmanaged`);
+  const found = await cloud.json(
+    `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --unmanaged`,
+  );
   cloud.writeText('found.yaml', found.playbook);
   const { steps } = await cloud.json('plan playbook.yaml found.yaml');
   expect(steps.map(({ change }: { change: string }) => change)).toEqual(Array(5).fill('none'));
@@ -64,7 +66,7 @@ test("Terraform's keys become steps without their private parts", async () => {
   const inFolder = { mode: 'managed', type: 'yandex_logging_group', name: 'logs', instances: [group] };
   cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources: [inFolder, ...resources] }));
   for (const flags of ['', ' --live --credential sandbox']) {
-    const imported = await cloud.json(`import --from-terraform terraform.tfstate --stack shop${flags}`);
+    const imported = await cloud.json(`import --no-short --from-terraform terraform.tfstate --stack shop${flags}`);
     expect(JSON.stringify(imported)).not.toContain('canary');
     expect(parse(imported.playbook).workflow.slice(-2)).toMatchObject([
       { action: 'yandex.iam.authorized_key.ensure', resource_id: rsa, input: { key_algorithm: 'RSA_4096' } },

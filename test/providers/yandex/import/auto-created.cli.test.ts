@@ -5,7 +5,7 @@ import { plant } from '../../../support/yandex-services/others.ts';
 import { EVERYTHING, only, openServices, SUBNET, theOne } from '../../../support/yandex-services/steps.ts';
 
 const NETWORK = { ...only(EVERYTHING, 'net'), sub: ['vpc.subnet', SUBNET] } as const;
-const IMPORT = `import --provider yandex --folder ${FOLDER} --credential sandbox`;
+const IMPORT = `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox`;
 const HASH = '3f6e2b1c9d8a7e5f4a3b2c1d0e9f8a7b6c5d4e3f';
 const GONE = 'catgone0000000000000';
 

@@ -405,7 +405,7 @@ test.each([
 ])('an import declares the whole ACL or none of it: %s', async (grant, isDeclared) => {
   const cloud = await openServices(withBucket(WRITABLE));
   grantByHand(cloud, grant);
-  const line = `import --provider yandex --folder ${FOLDER} --kind all --credential yc_profile`;
+  const line = `import --no-short --provider yandex --folder ${FOLDER} --kind all --credential yc_profile`;
   const imported = await cloud.run(line.split(' '));
   expectExit(imported, 0);
   expect(imported.stdout.includes('service_account_dependency: saver')).toBe(isDeclared);

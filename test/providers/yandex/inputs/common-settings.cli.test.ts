@@ -21,7 +21,7 @@ test('they are created, imported and changed', async () => {
     node_taints: [{ key: 'dedicated', value: 'db', effect: 'NO_SCHEDULE' }],
     node_template: { metadata: { 'ssh-keys': `ann:${KEY.split(' ').slice(0, 2).join(' ')}` } },
   });
-  const argv = `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all --format json`;
+  const argv = `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all --format json`;
   const { playbook } = JSON.parse((await cloud.run(argv.split(' '))).stdout);
   for (const key of ['dhcp_options', 'snapshot_id', 'node_taints', 'network_policy_provider', 'pooling_mode', 'tags'])
     expect(playbook).toContain(` ${key}:`);

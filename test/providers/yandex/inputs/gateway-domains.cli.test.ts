@@ -143,7 +143,7 @@ describe.each([
 test('an import declares the domains', async () => {
   const cloud = await openServices(withGateway({ domains: [on('a')] }), FAST);
   const { stdout } = await cloud.run(
-    `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
+    `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
   );
   expect(stdout).toMatch(/domain: a.shop.example[\s,]+certificate_dependency: tls/);
 });

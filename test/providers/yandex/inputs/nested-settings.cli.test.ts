@@ -14,7 +14,9 @@ import {
 
 test('nested settings and lists of ids are created, imported, changed and removed', async () => {
   const cloud = await openServices(SETTINGS, { operationPolls: 0 });
-  const { playbook } = await cloud.json(`import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`);
+  const { playbook } = await cloud.json(
+    `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all`,
+  );
   for (const key of ['cors', 'lifecycle_rules', 'policy', 'postgresql_config', 'network_ids', 'expires_at'])
     expect(playbook).toContain(` ${key}:`);
   cloud.writeText('playbook.yaml', playbook);

@@ -80,7 +80,7 @@ describe.each([false, true])('if a location names its subnet: %s', (pairsLocatio
     const cloud = await applied();
     await moveByHand(cloud);
     const { stdout } = await cloud.run(
-      `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
+      `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
     );
     expect(flat(stdout)).toMatch(/zone_id: ru-central1-d,? subnet_dependency: d/);
     cloud.writeText('playbook.yaml', stdout);
@@ -104,7 +104,10 @@ describe.each([false, true])('if a location names its subnet: %s', (pairsLocatio
     };
     cloud.writeText('a.tfstate', stateText({ 'yandex_kubernetes_node_group.nodes': group }));
     const run = (line: string) => cloud.run(`${line} --from-terraform a.tfstate`.split(' '));
-    for (const line of ['import', `import --live --provider yandex --folder ${FOLDER} --credential sandbox`]) {
+    for (const line of [
+      'import --no-short',
+      `import --no-short --live --provider yandex --folder ${FOLDER} --credential sandbox`,
+    ]) {
       const { stdout, stderr } = await run(line);
       expect(flat(stdout), stderr).toMatch(
         new RegExp(`locations:.*ru-central1-b,? subnet_id: ${subnetId(cloud, 'b')}`),

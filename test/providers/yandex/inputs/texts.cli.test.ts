@@ -108,7 +108,7 @@ describe('a bucket with a tag that yc has no quoting for', () => {
     addTag(cloud);
     expect(await changes(cloud)).toEqual({});
     const folder = ['--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--kind', 'storage.bucket'];
-    expect((await cloud.run(['import', ...folder])).stdout).toContain('name: files');
+    expect((await cloud.run(['import', '--no-short', ...folder])).stdout).toContain('name: files');
 
     declareServices(cloud, files({ max_size_gib: 5 }));
     await cloud.applied();

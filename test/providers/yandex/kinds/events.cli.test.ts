@@ -23,7 +23,7 @@ test.each([
   const cloud = await openYcWithKnobs();
   declareServices(cloud, steps);
   await settled(cloud);
-  cloud.writeText('playbook.yaml', (await runLine(cloud, `import ${IN_FOLDER} --kind all`)).stdout);
+  cloud.writeText('playbook.yaml', (await runLine(cloud, `import --no-short ${IN_FOLDER} --kind all`)).stdout);
   const declared = (await cloud.plan()).plan.steps.map(({ change }) => change);
   expect(declared).toEqual(Object.keys(steps).map(() => 'none'));
 

@@ -35,7 +35,7 @@ test('a specification that somebody has edited is drift, and its secrets are sho
   expect(drift).toMatchObject({ code: 2, stdout: expect.stringContaining('/theirs') });
   const others = [
     await runLine(cloud, 'plan playbook.yaml --record recording.json'),
-    await runLine(cloud, `import ${IN_FOLDER} --kind all`),
+    await runLine(cloud, `import --no-short ${IN_FOLDER} --kind all`),
   ];
   await settled(cloud);
   expect(JSON.stringify([drift, others]) + everythingIn(cloud.folder)).not.toContain(BY_HAND);

@@ -92,7 +92,7 @@ test('unmanaged triggers, gateways and log groups are found, but not the default
     'serverless_api_gateway stray',
     'serverless_trigger mail',
   ]);
-  const { playbook, left_out } = await cloud.json(`import ${IN_FOLDER} --unmanaged`);
+  const { playbook, left_out } = await cloud.json(`import --no-short ${IN_FOLDER} --unmanaged`);
   expect(parse(playbook).workflow.map(({ input }: { input: object }) => input)).toEqual([
     { name: 'stray', retention_period_hours: 72 },
     { name: 'stray', spec: specFor('/', 'd4e1') },
@@ -115,7 +115,7 @@ test.each([
   });
   expect(await changes(cloud)).toEqual({});
   const imported = await cloud.run(
-    `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
+    `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
   );
   expect(imported).toMatchObject({ code: 0, stdout: expect.stringContaining('a1sother') });
 });

@@ -196,7 +196,7 @@ test("a schedule's snapshots are no orphans, and an import names its disks by th
   expectExit(await orphans(), 0);
 
   const { stdout } = await cloud.run(
-    `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
+    `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
   );
   expect(stdout.match(/disk_dependency/g)).toHaveLength(2);
   cloud.writeText('playbook.yaml', stdout);

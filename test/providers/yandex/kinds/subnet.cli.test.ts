@@ -44,7 +44,16 @@ test('the plan of a replacement names the second range, which is lost', async ()
 
 test('a subnet with two ranges is imported with its first', async () => {
   const cloud = await withSecondRange();
-  const { stdout } = await cloud.run(['import', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox']);
+  const { stdout } = await cloud.run([
+    'import',
+    '--no-short',
+    '--provider',
+    'yandex',
+    '--folder',
+    FOLDER,
+    '--credential',
+    'sandbox',
+  ]);
   expect(stdout).toContain(`ipv4_cidr: ${SUBNET.ipv4_cidr}`);
   cloud.writeText('playbook.yaml', stdout);
   expect(await changes(cloud)).toEqual({});

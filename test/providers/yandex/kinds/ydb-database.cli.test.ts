@@ -109,7 +109,10 @@ test.each([{}, { resource_id: DEDICATED.id }])('a step with %j never takes a ded
 test('a dedicated database is not imported, and beside a state only its existence counts', async () => {
   const cloud = await openYcWithKnobs();
   plant(cloud, WORDS, DEDICATED);
-  const imported = await run(cloud, `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`);
+  const imported = await run(
+    cloud,
+    `import --no-short --provider yandex --folder ${FOLDER} --credential sandbox --kind all`,
+  );
   expect(imported.stdout).not.toContain('ydb.database.ensure');
   const driftBesideState = (id: string) => {
     cloud.writeText(

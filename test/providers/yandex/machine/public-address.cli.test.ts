@@ -422,7 +422,7 @@ describe('a machine with a second interface', () => {
 
   test('is imported without it', async () => {
     const cloud = await withSecond('dynamic');
-    const { stdout } = await cloud.run(['import', ...IN_FOLDER.split(' ')]);
+    const { stdout } = await cloud.run(['import', '--no-short', ...IN_FOLDER.split(' ')]);
     expect(stdout).toContain('nat: true');
     expect(stdout).not.toContain('address_dependency');
   });

@@ -192,7 +192,7 @@ test('no command shows or stores a token that somebody has pasted', { timeout: 1
   expect(drift).not.toContain('INVALID_RESPONSE');
   await shown(`inventory ${IN_FOLDER} --kind all --format json`);
   // Each deployment must send these, so an imported playbook has them.
-  await shown(`import ${IN_FOLDER} --kind all`, ['command', 'args', 'environment'].map(bare));
+  await shown(`import --no-short ${IN_FOLDER} --kind all`, ['command', 'args', 'environment'].map(bare));
   await shown('adopt playbook.yaml -v --out json=adopt.json');
   await shown('destroy playbook.yaml -v --out json=destroy.json');
   declareServices(cloud, edited(STEPS, { ...EDITS, group: MACHINE_EDITS.group, machine: { description: 'Web' } }));

@@ -42,7 +42,7 @@ test('they follow their makers, are no orphans, get no steps, and do not block a
   // A security group, 2 zones with 6 records, 2 subnets, and 2 machines with their disks.
   expect(left_out).toMatchObject([{ count: 15 }]);
   for (const flags of ['', ' --kind all']) {
-    const { playbook } = await cloud.json(`import ${IN_FOLDER}${flags}`);
+    const { playbook } = await cloud.json(`import --no-short ${IN_FOLDER}${flags}`);
     expect(playbook).toContain('yandex.vpc.subnet.ensure');
     expect(playbook).not.toMatch(/name: k8s-cluster|yandex\.(compute|dns)\./);
   }
@@ -110,6 +110,6 @@ test('a mark counts only if its node group or cluster exists', async () => {
   );
   const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect(unmanaged.map(({ kind }: { kind: string }) => kind).sort()).toEqual(['disk', 'instance', 'subnet']);
-  const { playbook } = await cloud.json(`import ${IN_FOLDER}`);
+  const { playbook } = await cloud.json(`import --no-short ${IN_FOLDER}`);
   for (const name of ['miner', `k8s-cluster-${gone}`]) expect(playbook).toContain(`name: ${name}`);
 });

@@ -25,7 +25,16 @@ export async function destroyAll(cloud: YcCloud): Promise<void> {
 
 /** Replaces the playbook by an import, which must change nothing. */
 export async function reimport(cloud: YcCloud, steps: number): Promise<string> {
-  const { stdout } = await cloud.run(['import', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox']);
+  const { stdout } = await cloud.run([
+    'import',
+    '--no-short',
+    '--provider',
+    'yandex',
+    '--folder',
+    FOLDER,
+    '--credential',
+    'sandbox',
+  ]);
   cloud.writeText('playbook.yaml', stdout);
   expect((await cloud.plan()).plan.steps.map(({ change }) => change)).toEqual(Array(steps).fill('none'));
   return stdout;

@@ -16,7 +16,10 @@ const BINDING = {
   'yandex_storage_bucket_iam_binding.ann': { bucket: BUCKET, role: 'editor', members: ['userAccount:ajeann'] },
 };
 const DRIFT = 'drift --from-terraform tf.json --credential yc_profile';
-const IMPORTS = ['import --from-terraform tf.json', 'import --from-terraform tf.json --live --credential yc_profile'];
+const IMPORTS = [
+  'import --no-short --from-terraform tf.json',
+  'import --no-short --from-terraform tf.json --live --credential yc_profile',
+];
 
 async function beside(state: Parameters<typeof stateText>[0], ...permissions: readonly string[]) {
   const cloud = await openYcWithKnobs();
@@ -51,7 +54,7 @@ describe.each([
 
   test('with FULL_CONTROL is named as left out', async () => {
     const cloud = await beside(stateWith(block('FULL_CONTROL')));
-    const { stdout } = await cloud.run(['import', '--from-terraform', 'tf.json']);
+    const { stdout } = await cloud.run(['import', '--no-short', '--from-terraform', 'tf.json']);
     expect(stdout).toContain('no input declares grant');
     expect(stdout).not.toMatch(/(grants|acl):/);
   });

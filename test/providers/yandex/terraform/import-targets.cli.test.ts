@@ -150,7 +150,9 @@ test("an import of what is in no state names the state's resources by their ids"
     ...'vpc subnet create --name stray --network-name shared --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
   );
   writeState(cloud, { type: 'yandex_vpc_network', attributes: { id, folder_id: FOLDER } });
-  const { playbook, steps } = await cloud.json(`${SEARCH.replace('orphans', 'import')} --from ${FOLDER} --stack shop`);
+  const { playbook, steps } = await cloud.json(
+    `${SEARCH.replace('orphans', 'import --no-short')} --from ${FOLDER} --stack shop`,
+  );
   expect([steps, playbook]).toEqual([1, expect.stringContaining(`network_id: ${id}`)]);
   cloud.writeText('playbook.yaml', playbook);
   expect((await cloud.json('plan playbook.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });

@@ -56,6 +56,6 @@ test.each<[string, object, object | undefined]>([
   ['no window for several slots', [TWO_DAYS], undefined],
 ])('an import declares %s', async (_, schedule, window) => {
   const cloud = await besideState(schedule);
-  const { stdout } = await cloud.run(`import ${STATE} --stack shop`.split(' '));
+  const { stdout } = await cloud.run(`import --no-short ${STATE} --stack shop`.split(' '));
   expect(parse(stdout).workflow[0].input.maintenance_window).toEqual(window);
 });

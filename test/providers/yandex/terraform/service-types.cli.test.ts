@@ -26,7 +26,14 @@ test("a bucket's nested settings come over in the API's spelling", async () => {
   const cloud = await openYcWithKnobs();
   const resources = [{ mode: 'managed', type: 'yandex_storage_bucket', name: 'files', instances: [{ attributes }] }];
   cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources }));
-  const { stdout } = await cloud.run(['import', '--from-terraform', 'terraform.tfstate', '--stack', 'shop']);
+  const { stdout } = await cloud.run([
+    'import',
+    '--no-short',
+    '--from-terraform',
+    'terraform.tfstate',
+    '--stack',
+    'shop',
+  ]);
   expect(parse(stdout).workflow[0].input).toEqual({
     name: 'files',
     max_size_gib: 0,
@@ -99,7 +106,14 @@ test.each<[string, object, object]>([
   const instances = [{ attributes: { id: 'abc1', name: 'one', folder_id: FOLDER, ...values } }];
   const resources = [{ mode: 'managed', type: `yandex_${type}`, name: 'one', instances }];
   cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources }));
-  const { stdout } = await cloud.run(['import', '--from-terraform', 'terraform.tfstate', '--stack', 'shop']);
+  const { stdout } = await cloud.run([
+    'import',
+    '--no-short',
+    '--from-terraform',
+    'terraform.tfstate',
+    '--stack',
+    'shop',
+  ]);
   expect(parse(stdout).workflow[0].input).toMatchObject(input);
 });
 
@@ -112,6 +126,7 @@ test('the services come over from Terraform without a change, with and without -
   for (const flags of [[], ['--live', '--credential', 'sandbox']]) {
     const ended = await cloud.run([
       'import',
+      '--no-short',
       '--from-terraform',
       'terraform.tfstate',
       '--stack',

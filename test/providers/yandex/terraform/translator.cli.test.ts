@@ -6,7 +6,7 @@ import { madeByTerraform } from '../../../support/yandex-services/terraform.ts';
 
 const zone = 'ru-central1-a';
 
-test.each([[[]], [['--live']], [['--live', '--short']]])(
+test.each([[[]], [['--live']], [['--live', '--no-short']]])(
   'the six kinds are ready for adopt, with the flags %j',
   async (flags) => {
     const cloud = await openYcCloudInside();
@@ -48,7 +48,7 @@ test('the short form of a folder has the same resources', async () => {
     cloud.writeText('playbook.yaml', ended.stdout);
     return (await cloud.plan()).plan.steps.map(({ urn, change }) => `${change} ${urn}`);
   };
-  expect(await urnsWith('--short')).toEqual(await urnsWith());
+  expect(await urnsWith('--no-short')).toEqual(await urnsWith());
 });
 
 const yandex = (type: string, name: string, values: object) =>

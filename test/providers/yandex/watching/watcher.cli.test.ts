@@ -45,7 +45,7 @@ test('unmanaged resources of every kind are found and imported, and a service wi
     managed: 10,
     not_searched: expect.arrayContaining(['grants', 'KMS keys (PERMISSION_DENIED)']),
   });
-  const { playbook, steps } = await cloud.json(`import ${IN_FOLDER} --unmanaged`);
+  const { playbook, steps } = await cloud.json(`import --no-short ${IN_FOLDER} --unmanaged`);
   cloud.writeText('found.yaml', playbook);
   expect(steps).toBe(2);
   expect((await cloud.json('plan playbook.yaml found.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });

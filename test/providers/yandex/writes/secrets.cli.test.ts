@@ -135,6 +135,7 @@ test('an import leaves out a container with a secret in its variables', async ()
   );
   const { stdout, stderr } = await cloud.run([
     'import',
+    '--no-short',
     '--provider',
     'yandex',
     '--folder',

@@ -171,7 +171,7 @@ test("a trigger's payload is compared, and neither shown nor imported", async ()
   ]);
   expect(verdicts).toEqual({ 'yandex_function_trigger.nightly': 'modified payload' });
   expect(stdout).not.toContain('canary');
-  const imported = await cloud.run('import --from-terraform tf/0.tfstate --stack shop'.split(' '));
+  const imported = await cloud.run('import --no-short --from-terraform tf/0.tfstate --stack shop'.split(' '));
   expect(imported.stdout).toContain(cron_expression);
   expect(imported.stdout).toContain('Left as it is: its payload may hold a secret.');
   expect(imported.stdout + imported.stderr).not.toContain('canary');
@@ -413,7 +413,7 @@ test('a PostgreSQL cluster as the provider stores it is imported with its settin
       'yandex_mdb_postgresql_cluster_v2.two': { ...cluster, id: 'c9q2', name: 'two', config, hosts: { a: host } },
     }),
   );
-  const { stdout } = await cloud.run('import --from-terraform terraform.tfstate --stack shop'.split(' '));
+  const { stdout } = await cloud.run('import --no-short --from-terraform terraform.tfstate --stack shop'.split(' '));
   expect(stdout.match(/max_connections/g)).toHaveLength(2);
   expect(stdout).not.toMatch(/password_encryption|Left as it is/);
 });

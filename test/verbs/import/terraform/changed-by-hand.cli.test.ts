@@ -11,7 +11,7 @@ import { FIREWALL } from '../../../support/scenes/watching.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { madeByTerraform } from '../../../support/yandex-services/terraform.ts';
 
-const IMPORT = 'import --from-terraform - --live --stack prod';
+const IMPORT = 'import --no-short --from-terraform - --live --stack prod';
 const ROLE = 'roles/secretmanager.secretAccessor';
 
 async function warningsOf(cloud: Cloud, state: string, flags = ''): Promise<string[]> {

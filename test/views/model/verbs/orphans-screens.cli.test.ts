@@ -68,7 +68,7 @@ test('one unmanaged disk, its clean-up, and the later runs', async () => {
     1 unmanaged, 2 managed. Not checked: some kinds.
     To manage it:
       infra import --unmanaged --from projects/acme-shop --provider google --stack \\
-        prod --short
+        prod
     To delete it, rerun orphans with: --plan-destroy clean-up.yaml --target URN
     To see only what changes, run once with --out known.json, and from then on with:
       --known known.json --out known.json
@@ -155,7 +155,7 @@ test('a first report with dangers', async () => {
     Not listed: 1 ordinary grant (-v).
     To manage them, but not their grants (drift --grants watches those):
       infra import --unmanaged --from projects/acme-shop --provider google --stack \\
-        prod --short
+        prod
     To delete one, rerun orphans with: --plan-destroy clean-up.yaml --target URN
     To see only what changes, run once with --out known.json, and from then on with:
       --known known.json --out known.json
@@ -197,7 +197,7 @@ test('an unmanaged disk and an account on Yandex Cloud', async () => {
         know.
     To manage them:
       infra import --unmanaged --from b1gexamplefolder0001 --provider yandex \\
-        --stack gateway --short
+        --stack gateway
     To delete one, import it, apply a playbook with only its step, and run infra
         destroy --include-found on that playbook. First disable a data store or an
         account, or take its access away, and wait a week.

@@ -18,7 +18,7 @@ const LEGACY_ROLES: PolicyShare = {
   removes: 'nothing',
 };
 
-/** For `import --short`, which makes each bucket's name a variable. `before` matches the text before such a name. */
+/** For a short import, which makes each bucket's name a variable. `before` matches the text before such a name. */
 export const BUCKETS = {
   kind: 'storage.buckets',
   before: /(^b\/|\/_\/buckets\/|gs:\/\/|storage\.googleapis\.com\/)$/,

@@ -80,7 +80,7 @@ test.each(Object.entries(BASES))(
     expectExit(drifted, 2);
     for (const { keys } of rows) expect(drifted.stdout).toContain(keys.at(-1));
 
-    expectExit(await run(`import --from ${PROJECT} --kind ${kind} --stack app --out found.yaml`), 0);
+    expectExit(await run(`import --no-short --from ${PROJECT} --kind ${kind} --stack app --out found.yaml`), 0);
     for (const { path, byImport } of rows)
       expect(cloud.readText('found.yaml')).toContain(byImport === 'written' ? `- ${path}` : `Left as it is: ${path}`);
     expect((await cloud.planOf('found.yaml')).plan.steps).toMatchObject([{ change: 'none' }]);

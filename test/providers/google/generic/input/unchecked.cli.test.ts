@@ -20,7 +20,8 @@ const bucket = (fields: object, unchecked?: string[]) =>
   );
 const ENCODED = `{ schemaSettings: { schema: projects/elsewhere/schemas/event, encoding: "{{ 'CBOR' if iter.n == 'a' else 'JSON' }}" } }`;
 const codesIn = (document: unknown) => [...new Set(JSON.stringify(document).match(/(?<="code":")[A-Z_]+/g))];
-const IMPORT = `import --from ${PROJECT} --kind storage.buckets --stack shop --out shop.yaml`;
+const SHORT_IMPORT = `import --from ${PROJECT} --kind storage.buckets --stack shop --out shop.yaml`;
+const IMPORT = `${SHORT_IMPORT} --no-short`;
 
 async function withLiveBucket(fields: object) {
   const cloud = await openProject();
@@ -137,7 +138,7 @@ test('a known field keeps its danger', async () => {
 
 test('a short import writes a newer condition, and its plan changes nothing', async () => {
   const cloud = await withLiveBucket(deleting({ age: 30, isUnread: false }));
-  expectExit(await beside(cloud, `${IMPORT} --short`), 0);
+  expectExit(await beside(cloud, SHORT_IMPORT), 0);
   expect(cloud.readText('shop.yaml')).toMatch(/unchecked:.*lifecycle\.rule\.condition\.isUnread.*isUnread: false/s);
   expect((await cloud.planOf('shop.yaml')).plan.steps).toMatchObject([{ change: 'none' }]);
 });
@@ -282,7 +283,10 @@ test('beside a state, a newer condition is not checked, and no drift', async () 
 test('a live import of a state writes a newer condition, and names a newer field', async () => {
   const cloud = await withLiveBucket({ warmth: 1, relayPassword: SECRET, ...deleting({ age: 30, unreadForDays: 9 }) });
   cloud.writeText('tf.json', STATE);
-  const imported = await beside(cloud, 'import --from-terraform tf.json --live --stack shop --out shop.yaml');
+  const imported = await beside(
+    cloud,
+    'import --no-short --from-terraform tf.json --live --stack shop --out shop.yaml',
+  );
   const text = cloud.readText('shop.yaml');
   expect(text).toMatch(/unchecked:.*lifecycle\.rule\.condition\.unreadForDays/s);
   expect(text).toContain('unreadForDays: 9');

@@ -31,7 +31,7 @@ describe.each([
       'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
     );
     const flags = ['--credential', 'reader', '--endpoint', cloud.emulator.url];
-    const { stdout } = await cloud.run(['import', '--from', PROJECT, '--kind', kind, ...flags]);
+    const { stdout } = await cloud.run(['import', '--no-short', '--from', PROJECT, '--kind', kind, ...flags]);
     expect(stdout).toContain(`${word}Role: SECONDARY`);
     expect(stdout).toContain(`${word}: ${main}`);
   });

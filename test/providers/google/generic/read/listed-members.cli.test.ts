@@ -238,7 +238,7 @@ it('imports the members from a project or a state, and no group of a manager', a
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const reader = ['--credential', 'reader', '--endpoint', cloud.emulator.url];
-  const imported = await cloud.run(['import', '--from', PROJECT, ...kinds, ...reader]);
+  const imported = await cloud.run(['import', '--no-short', '--from', PROJECT, ...kinds, ...reader]);
   expectExit(imported, 0);
   expect(imported.stdout).toMatch(/instances:\s+- \S+instances\/a/);
   expect(imported.stdout).toMatch(/networkEndpoints:[\s\S]*instance: b/);
@@ -249,7 +249,7 @@ it('imports the members from a project or a state, and no group of a manager', a
     'tf.json',
     JSON.stringify({ values: { root_module: { resources: [resource('compute_instance_group.front', values)] } } }),
   );
-  const live = await cloud.run(['import', '--from-terraform', 'tf.json', '--live', ...reader]);
+  const live = await cloud.run(['import', '--no-short', '--from-terraform', 'tf.json', '--live', ...reader]);
   expect(live.stdout).toMatch(/instances:\s+- \S+instances\/a\n/);
 });
 

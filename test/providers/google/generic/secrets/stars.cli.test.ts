@@ -162,7 +162,15 @@ describe('an uptime check with masked headers', () => {
       'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }\n',
     );
     const aim = ['--credential', 'reader', '--endpoint', cloud.emulator.url];
-    const imported = await cloud.run(['import', '--from', PROJECT, '--kind', 'monitoring.uptimeCheckConfigs', ...aim]);
+    const imported = await cloud.run([
+      'import',
+      '--no-short',
+      '--from',
+      PROJECT,
+      '--kind',
+      'monitoring.uptimeCheckConfigs',
+      ...aim,
+    ]);
     expectExit(imported, 0);
     expect(imported.stdout).toContain('httpCheck.headers.Host is secret');
     expect(imported.stdout).not.toContain('***');

@@ -37,7 +37,7 @@ test("the import writes no step for a function's Cloud Run service", async () =>
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const flags = ['--credential', 'reader', '--endpoint', cloud.emulator.url, '--format', 'json'];
-  const imported = await cloud.run(['import', '--from', PROJECT, '--kind', 'run.services', ...flags]);
+  const imported = await cloud.run(['import', '--no-short', '--from', PROJECT, '--kind', 'run.services', ...flags]);
   expectExit(imported, 0);
   const { playbook } = JSON.parse(imported.stdout);
   expect(playbook).toContain('services/web');

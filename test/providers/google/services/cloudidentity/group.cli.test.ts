@@ -181,7 +181,7 @@ function importOrganisation(cloud: Cloud) {
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const flags = ['--credential', 'reader', '--endpoint', cloud.emulator.url, '--format', 'json'];
-  return cloud.run(['import', '--from', ORG, ...flags]);
+  return cloud.run(['import', '--no-short', '--from', ORG, ...flags]);
 }
 
 it('import writes the groups of an organisation, and their members', async () => {

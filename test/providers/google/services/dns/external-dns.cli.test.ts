@@ -34,7 +34,7 @@ test("of a zone's records, only those that a tool has marked are left out", asyn
 });
 
 test('an adopted record that external-dns has changed is to be forgotten', async () => {
-  const { cloud } = await firstRun(await openOn(zone()), '--kind dns.managedZones.rrsets');
+  const { cloud } = await firstRun(await openOn(zone()), '--kind dns.managedZones.rrsets --no-short');
   const project = zone();
   project.set('/both.acme.example./A', 'rrdatas', ['203.0.113.10']);
   await become(cloud, project);

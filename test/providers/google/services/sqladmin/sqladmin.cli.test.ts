@@ -42,7 +42,7 @@ describe('Cloud SQL', () => {
       'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
     );
     const flags = ['--kind', 'sqladmin.instances.users', '--credential', 'reader', '--endpoint', cloud.emulator.url];
-    expect((await cloud.run(['import', '--from', PROJECT, ...flags])).stdout).toMatch(
+    expect((await cloud.run(['import', '--no-short', '--from', PROJECT, ...flags])).stdout).toMatch(
       /users\/app@10\.%[\s\S]*users\/app@localhost/,
     );
     const pruned = await pruneTo(cloud, [instance('main'), inside]);

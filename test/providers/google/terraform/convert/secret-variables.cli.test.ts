@@ -96,7 +96,7 @@ const containerIn = async (cloud: Cloud, id: string) =>
     .template.containers[0];
 
 describe('a secret that a part leaves out', () => {
-  test.each([[[]], [['--short']]])('stays as it is in the imported stack, with the flags %j', async (flags) => {
+  test.each([[['--no-short']], [[]]])('stays as it is in the imported stack, with the flags %j', async (flags) => {
     const cloud = await standing();
     await imported(cloud, ...TARGETS, ...flags);
     expectExit(await confirmed(cloud, 'adopt'), 0);
@@ -109,7 +109,7 @@ describe('a secret that a part leaves out', () => {
 
   test('outlives an edit of its step', async () => {
     const cloud = await standing();
-    const text = await imported(cloud, ...TARGETS, '--short');
+    const text = await imported(cloud, ...TARGETS);
     expectExit(await confirmed(cloud, 'adopt'), 0);
     cloud.writeText('playbook.yaml', text.replace('busybox', 'alpine'));
     expectExit(await confirmed(cloud, 'apply'), 0);
@@ -121,7 +121,7 @@ describe('a secret that a part leaves out', () => {
 
   test('is required in another stack, whose list has the values of that stack', async () => {
     const cloud = await standing();
-    await imported(cloud, ...TARGETS, '--short');
+    await imported(cloud, ...TARGETS);
     expectExit(await cloud.run(['fmt', '--check', 'playbook.yaml']), 0);
     const refused = await cloud.run(['plan', 'playbook.yaml', ...STAGE]);
     expectExit(refused, 3);
@@ -139,7 +139,7 @@ describe('a secret that a part leaves out', () => {
 
   test("is managed in the imported stack after the edit that the step's comment gives", async () => {
     const cloud = await standing();
-    const text = await imported(cloud, ...TARGETS, '--short');
+    const text = await imported(cloud, ...TARGETS);
     expect(text).toContain(
       `# Left as it is in prod: password is secret. Any other stack must set APP_PASSWORD, listed under expose_env. To manage it in prod too, set that there as well, and delete the template's "if … else omit". A new value may need a new revision.`,
     );
@@ -159,7 +159,7 @@ describe('a secret that a part leaves out', () => {
 });
 
 test('a whole import leaves a secret out for every stack, and gives its version no step', async () => {
-  const text = await imported(await standing(), '--short');
+  const text = await imported(await standing());
   expect(JSON.stringify(parse(text).workflow)).not.toMatch(/env\.|password|args|versions/);
 });
 
@@ -171,6 +171,7 @@ test("a value that Google masks is required in a part's other stacks too", async
   cloud.writeText('tf.json', stateOf(channel));
   const { stdout } = await cloud.run([
     'import',
+    '--no-short',
     '--from-terraform',
     'tf.json',
     '--stack',
@@ -191,7 +192,7 @@ test("a list with a secret keeps its references to other steps' results", async 
   await cloud.outOfBand('PATCH', `/v2/${PLACE}/jobs/app`, { template }, 'run');
   const source = resource('project.this', { project_id: project, number });
   cloud.writeText('tf.json', stateOf(...RESOURCES, source));
-  await imported(cloud, '--target', 'google_cloud_run_v2_job.app', '--short');
+  await imported(cloud, '--target', 'google_cloud_run_v2_job.app');
   expectExit(await confirmed(cloud, 'adopt'), 0);
   expectExit(await cloud.run(['plan', 'playbook.yaml', '--detailed-exitcode']), 0);
   expose(cloud, Object.keys(SECRETS));
@@ -205,8 +206,8 @@ test("each module's secrets have variables of their own", async () => {
   const [module, instances] = ['module.shop["eu"].module.db', [{ attributes: RESOURCES[1]?.values }]];
   const user = { module, mode: 'managed', type: 'google_sql_user', name: 'app', instances };
   cloud.writeText('tf.json', JSON.stringify({ version: 4, resources: [user] }));
-  expect(await imported(cloud, '--target', 'module.shop')).toContain('env.SHOP_DB_APP_PASSWORD if ');
-  expect(await imported(cloud)).toContain('set APP_PASSWORD,');
+  expect(await imported(cloud, '--target', 'module.shop', '--no-short')).toContain('env.SHOP_DB_APP_PASSWORD if ');
+  expect(await imported(cloud, '--no-short')).toContain('set APP_PASSWORD,');
 });
 
 test("a variable that has another stack's value does not take over a part's secret", async () => {
@@ -214,7 +215,11 @@ test("a variable that has another stack's value does not take over a part's secr
   expose(cloud, ['APP_API_TOKEN']);
   const reading = ['--live', '--credential', 'reader', '--endpoint', cloud.emulator.url, '--stack', 'prod'];
   const importWith = async (APP_API_TOKEN: string) =>
-    (await cloud.run(['import', '--from-terraform', 'tf.json', ...reading, ...TARGETS], { APP_API_TOKEN })).stdout;
+    (
+      await cloud.run(['import', '--no-short', '--from-terraform', 'tf.json', ...reading, ...TARGETS], {
+        APP_API_TOKEN,
+      })
+    ).stdout;
   expect(await importWith('second-token')).toContain('env.APP_API_TOKEN if ');
   expect(await importWith(TOKEN)).toContain('{{ env.APP_API_TOKEN }}');
 });
@@ -223,7 +228,7 @@ test("a write-only password is required in a part's other stacks", async () => {
   const cloud = await standing();
   const values = { ...RESOURCES[1]?.values, password: null, password_wo: null, password_wo_version: 1 };
   cloud.writeText('tf.json', stateOf(resource('sql_user.app', values)));
-  const text = await imported(cloud, '--target', 'google_sql_user.app');
+  const text = await imported(cloud, '--target', 'google_sql_user.app', '--no-short');
   expect(parse(text).workflow[0].input.password).toMatch(/^\{\{ env\.APP_PASSWORD if .* else omit \}\}$/);
   expect(text).not.toContain('password_wo');
 });
@@ -231,6 +236,6 @@ test("a write-only password is required in a part's other stacks", async () => {
 test("a version that the imported stack skips is no difference in the import's report", async () => {
   const cloud = await standing();
   const reading = ['--live', '--credential', 'reader', '--endpoint', cloud.emulator.url, '--stack', 'prod'];
-  const { stderr } = await cloud.run(['import', '--from-terraform', 'tf.json', ...reading, ...TARGETS]);
+  const { stderr } = await cloud.run(['import', '--no-short', '--from-terraform', 'tf.json', ...reading, ...TARGETS]);
   expect(stderr).toContain('5 of 5 steps are as declared');
 });

@@ -86,7 +86,7 @@ test('a raw state on stdin has modules, marks and deposed objects', async () => 
   });
   const marked = { attributes: { project, name: 'marked', labels: { note: 'canary' } }, sensitive_attributes: [mark] };
   const resources = [block('plain', { index_key: 0 }), block('marked', marked), block('twice', {}, { deposed: '1' })];
-  const ended = await infraInside(['import', '--from-terraform', '-'], {
+  const ended = await infraInside(['import', '--no-short', '--from-terraform', '-'], {
     input: JSON.stringify({ version: 4, resources }),
   });
   expectExit(ended, 0);

@@ -98,7 +98,7 @@ describe.each([
     const cloud = await openCloudInside({});
     cloud.writeText('.config/infra/config.yaml', CONFIG);
     cloud.writeText('tf.json', String(state));
-    const ended = await cloud.run(['import', '--from-terraform', 'tf.json', '--format', 'json'], SECRETS);
+    const ended = await cloud.run(['import', '--no-short', '--from-terraform', 'tf.json', '--format', 'json'], SECRETS);
     expect(ended.stdout).not.toContain('canary');
     expect(JSON.parse(ended.stdout).held).toEqual([]);
   });

@@ -24,15 +24,15 @@ export function discover(cloud: Cloud, line: string) {
 }
 
 /** Writes playbook.yaml. */
-export async function importWith(cloud: Cloud, flags: string) {
-  const imported = await discover(cloud, `import --stack shop ${flags}`);
+export async function importWith(cloud: Cloud, flags = '') {
+  const imported = await discover(cloud, `import --stack shop ${flags}`.trim());
   expect(imported.code, JSON.stringify(imported.diagnostics)).toBe(0);
   cloud.writeText('playbook.yaml', imported.playbook);
   return imported;
 }
 
 /** Imports and adopts. `claimed` has the resources by the keys of `Project.resources`. */
-export async function firstRun(cloud: Cloud, flags = '--kind all --short') {
+export async function firstRun(cloud: Cloud, flags = '--kind all') {
   const imported = await importWith(cloud, flags);
   const review = await cloud.run(['adopt', 'playbook.yaml']);
   expectExit(review, 0);
