@@ -82,7 +82,7 @@ export const terraform: TerraformRules = {
         '': (cluster, stored) => withEndpoints(withNetworking(withNodes(withoutFillers(cluster, stored), stored))),
         node_pool: withCount,
         network_config: withoutInheritedAccess,
-        node_config_defaults: withPortSwitch,
+        node_config_defaults: withoutFilledPort,
         node_kubelet_config: withPortSwitch,
         master_authorized_networks_config: (networks) => ({ ...networks, enabled: true }),
         authenticator_groups_config: (groups) => ({ ...groups, enabled: !isEmpty(groups['security_group']) }),
@@ -153,10 +153,17 @@ function inItsCluster(pool: Block, instances: readonly Instance[]): Block {
   return { ...pool, network_config: networks };
 }
 
+const PORT_SWITCH = 'insecure_kubelet_readonly_port_enabled';
+
 /** Terraform holds this boolean as `TRUE` or `FALSE`. */
 function withPortSwitch(config: Block): Block {
-  const key = 'insecure_kubelet_readonly_port_enabled';
-  return { ...config, [key]: typeof config[key] === 'string' ? config[key].toLowerCase() : (config[key] ?? null) };
+  const value = config[PORT_SWITCH] ?? null;
+  return { ...config, [PORT_SWITCH]: typeof value === 'string' ? value.toLowerCase() : value };
+}
+
+/** The provider stores `FALSE` for a cluster that has no such default, too. Only a plan shows that somebody wrote it. */
+function withoutFilledPort(defaults: Block, { id }: Block): Block {
+  return withPortSwitch(isEmpty(id) ? defaults : withoutUsual(PORT_SWITCH, 'FALSE')(defaults));
 }
 
 /** Once a cluster exists, its `node_config` only mirrors a pool. A zonal cluster's `node_locations` lack its own zone. */

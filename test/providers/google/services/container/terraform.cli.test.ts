@@ -79,3 +79,15 @@ test("the default pool has the taints that its cluster's node_config declares", 
   const nodePools = [{ name: 'default-pool', config: { taints: [taint('team', 'new')] } }];
   expect(await translate(state(cluster))).toMatchObject({ inputs: { x: { nodePools } }, held: [] });
 });
+
+test.each([
+  ['FALSE', { nodeConfigDefaults: {} }],
+  ['TRUE', { nodeConfigDefaults: { nodeKubeletConfig: { insecureKubeletReadonlyPortEnabled: true } } }],
+])("the nodes' read-only port %s is imported only if the provider has not filled it in", async (value, defaults) => {
+  const values = { id: `${P}/locations/${region}/clusters/x`, project, location: region, name: 'x' };
+  const node_pool_defaults = [{ node_config_defaults: [{ insecure_kubelet_readonly_port_enabled: value }] }];
+  const { inputs, partial } = await translate(
+    state(resource('container_cluster.x', { ...values, node_pool_defaults })),
+  );
+  expect([Object(inputs['x']).nodePoolDefaults, partial]).toEqual([defaults, []]);
+});
