@@ -200,11 +200,17 @@ function respelled(cluster: JsonObject): JsonObject {
   }, cluster);
 }
 
-const ON_IN_AUTOPILOT = ['shieldedNodes.enabled', 'networkConfig.enableIntraNodeVisibility'];
-
-function withAutopilotSettings(cluster: JsonObject): JsonObject {
+function withAutopilotSettings(cluster: JsonObject, request: StoreRequest): JsonObject {
   if (valueAt(cluster, 'autopilot.enabled') !== true) return cluster;
-  return ON_IN_AUTOPILOT.reduce((all, path) => withValue(all, path, valueAt(all, path) ?? true), cluster);
+  const settings = {
+    'shieldedNodes.enabled': true,
+    'networkConfig.enableIntraNodeVisibility': true,
+    'workloadIdentityConfig.workloadPool': `${idOf(request, 'projects')}.svc.id.goog`,
+  };
+  return Object.entries(settings).reduce(
+    (all, [path, value]) => withValue(all, path, valueAt(all, path) ?? value),
+    cluster,
+  );
 }
 
 const DISK_DRIVER = 'addonsConfig.gcePersistentDiskCsiDriverConfig';
@@ -269,8 +275,8 @@ const CLUSTERS: Habits = {
     currentMasterVersion: cluster['initialClusterVersion'],
     labelFingerprint: request.world.nextEtag(),
   }),
-  rewrites: (cluster) => ({
-    ...withAutopilotSettings(respelled(cluster)),
+  rewrites: (cluster, request) => ({
+    ...withAutopilotSettings(respelled(cluster), request),
     network: stringAt(cluster, 'network')?.split('/').at(-1),
     subnetwork: stringAt(cluster, 'subnetwork')?.split('/').at(-1),
     initialClusterVersion: fullVersion(cluster['initialClusterVersion']),

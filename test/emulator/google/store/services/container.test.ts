@@ -73,12 +73,13 @@ test("a cluster update sets Autopilot's policy", async () => {
   expect((await gke('GET clusters/c')).autopilot).toEqual({ enabled: true, clusterPolicyConfig });
 });
 
-test('an Autopilot cluster has shielded nodes and intranode visibility unasked', async () => {
+test('an Autopilot cluster has shielded nodes, intranode visibility and a workload pool unasked', async () => {
   const { gke } = await open(STRICT);
   await gke('POST clusters', { cluster: { name: 'c', autopilot: { enabled: true } } });
   expect(await gke('GET clusters/c')).toMatchObject({
     shieldedNodes: { enabled: true },
     networkConfig: { enableIntraNodeVisibility: true },
+    workloadIdentityConfig: { workloadPool: `${P.replace('projects/', '')}.svc.id.goog` },
   });
 });
 
