@@ -89,8 +89,8 @@ export function onlyCopiesAmong(ownership: Ownership, undeclared: readonly Owned
 export function protectionOf(ownership: Ownership, resource: Resource, known: Known = {}): Protection {
   const { live, step, passesLoose, needsConsent = false } = known;
   const isExempt = passesLoose === true && ownership.hasTrait(resource, 'hasLooseProtection');
-  const isWorthKeeping =
-    needsConsent || ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
+  const isByKind = ownership.hasTrait(resource, 'protectedByDefault') && !ownership.storesNothing(resource, live);
+  const isWorthKeeping = needsConsent || isByKind || ownership.holdsData(resource, live);
   return {
     guard: ownership.guardOf(resource, live),
     applied: appliedProtect(ownership, resource.urn),

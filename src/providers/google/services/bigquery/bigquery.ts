@@ -1,5 +1,13 @@
 import { valueAt } from '../../../../core/value-paths.ts';
-import { type Json, type JsonObject, jsonEquals, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  listOf,
+  objectOf,
+  textAt,
+} from '../../../../core/values/value.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/access-widening.ts';
 import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/edit-effects.ts';
@@ -160,7 +168,7 @@ function relaxesMode(declared: Json, live: Json | undefined): boolean {
 }
 
 function storesNoRows(table: JsonObject): boolean {
-  return 'view' in table || 'externalDataConfiguration' in table;
+  return isJsonObject(table['view']) || isJsonObject(table['externalDataConfiguration']);
 }
 
 /** The columns of a view or an external table change freely. */

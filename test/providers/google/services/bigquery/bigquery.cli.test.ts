@@ -31,6 +31,43 @@ it('calls the deletion of a table a loss of data, but not that of a view or an e
   });
 });
 
+describe('a removed step', () => {
+  const name = `${PROJECT}/datasets/lake`;
+  const lake = google('lake', 'bigquery.datasets.ensure', { name, location: 'EU' });
+  const VIEW = { view: { query: 'SELECT 1', useLegacySql: false } };
+
+  async function removed(fields: object) {
+    const cloud = await openProject();
+    await applySteps(cloud, [
+      lake,
+      google('it', 'bigquery.datasets.tables.ensure', { name: `${name}/tables/it`, ...fields }),
+    ]);
+    cloud.declare([lake]);
+    return cloud;
+  }
+
+  it.each([
+    ['a view', VIEW, true],
+    ['an external table', { externalDataConfiguration: { sourceFormat: 'CSV', sourceUris: ['gs://a/*'] } }, true],
+    ['a table', {}, false],
+    ['a table with view: null', { view: null }, false],
+  ])('of %s needs consent only if it stores rows', async (_, fields, isDeleted) => {
+    const cloud = await removed(fields);
+    const { code } = await cloud.converge();
+    expect([code, cloud.writes.some((write) => write.startsWith('DELETE'))]).toEqual([isDeleted ? 0 : 2, isDeleted]);
+  });
+
+  it('of a view deletes no table that has taken its name', async () => {
+    const cloud = await removed(VIEW);
+    await cloud.outOfBand('DELETE', `/bigquery/v2/${name}/tables/it`, undefined, 'bigquery');
+    const tableReference = { projectId: 'acme-logs', datasetId: 'lake', tableId: 'it' };
+    await cloud.outOfBand('POST', `/bigquery/v2/${name}/tables`, { tableReference }, 'bigquery');
+    cloud.resetRequests();
+    await cloud.converge();
+    expect(cloud.writes).toEqual([]);
+  });
+});
+
 const PATH = '/bigquery/v2/projects/acme-data/datasets/sales';
 const dataset = (description: string) =>
   google('sales', 'bigquery.datasets.ensure', { name: 'projects/acme-data/datasets/sales', description });
