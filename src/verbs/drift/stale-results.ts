@@ -35,6 +35,8 @@ interface Use {
   readonly written: Json;
   /** A filter or a condition lies between the result and the written value. */
   readonly isComputed: boolean;
+  /** An edit has added or moved the reference, so `written` is the list or map around it. */
+  readonly isMoved: boolean;
 }
 
 /** Compares the results that the selected steps and the published outputs use with the live ones. */
@@ -99,9 +101,10 @@ async function checkStep(
       path,
       why: `${path === SOURCES ? 'A secret' : path} was applied with ${changedText(use)}`,
     });
-    if (seen.kind === 'unreadable') return [seen.why.code === 'TEMPLATE_UNDEFINED' ? stale(first) : unread];
+    if (seen.kind === 'unreadable')
+      return [seen.why.code === 'TEMPLATE_UNDEFINED' && !first.isMoved ? stale(first) : unread];
     const wanted = seen.kind === 'present' ? seen.change.diff[path]?.desired : undefined;
-    const outdated = changed.filter(({ keys, written }) => !jsonEquals(memberAt(wanted, keys), written));
+    const outdated = changed.filter((use) => mayBeOutdated(use, wanted));
     if (wanted === undefined || outdated.length === 0) return [];
     const cause = outdated.find((use) => explainsChange(live, use, wanted));
     // The values of an adoption, or of another playbook's step, never came from this result.
@@ -137,8 +140,9 @@ async function checkOutput(
   if (changed.length === 0) return [];
   const { value } = resolveOutput(output, (address) => live.results.get(address));
   if (!isKnown(value)) return [unread];
-  if (jsonEquals(value, published)) return [];
-  const cause = changed.find((use) => explainsChange(live, use, value));
+  const outdated = changed.filter((use) => mayBeOutdated(use, value));
+  if (outdated.length === 0) return [];
+  const cause = outdated.find((use) => explainsChange(live, use, value));
   if (cause === undefined) return [unread];
   const why = `The output ${output.name} was published with ${changedText(cause)}`;
   return [{ urn, stack, path: `outputs.${output.name}`, why }];
@@ -168,11 +172,24 @@ function hasResults({ results }: LiveSteps, { address }: Reference): boolean {
   return results.has(address) && !jsonEquals(results.get(address)?.data['resource'], {});
 }
 
+/** A new result takes an old one's place. So around a moved reference, a mere addition or removal is the edit's. */
+function mayBeOutdated({ keys, written, isMoved }: Use, wanted: Json | undefined): boolean {
+  const now = memberAt(wanted, keys);
+  if (!isMoved) return !jsonEquals(now, written);
+  const [before, after] = [new Set(leavesOf(written)), new Set(leavesOf(now ?? null))];
+  return !before.isSubsetOf(after) && !after.isSubsetOf(before);
+}
+
 /**
  * Whether the new result explains the changed value. For a plain reference it does. A template may have been edited
  * instead, so there the value must have gained a word of the result.
  */
-function explainsChange(live: LiveSteps, { reference, keys, written, isComputed }: Use, wanted: Json): boolean {
+function explainsChange(
+  live: LiveSteps,
+  { reference, keys, written, isComputed, isMoved }: Use,
+  wanted: Json,
+): boolean {
+  if (isMoved) return false;
   const result = resultAt(live.results.get(reference.address), reference.path);
   if (!isComputed || result === undefined) return true;
   const [before, after] = [wordsIn(written), wordsIn(memberAt(wanted, keys) ?? '')];
@@ -186,16 +203,26 @@ function wordsIn(value: Json): ReadonlySet<string> {
 /** Follows both values as far as they have one shape. An edit of the playbook may have changed it. */
 function usesIn(declared: Value, written: Json, keys: Keys = []): readonly Use[] {
   if (isKnown(declared)) return [];
-  const whole = (part: Value) => {
+  const whole = (part: Value, isMoved: boolean) => {
     const isComputed = isUnknown(part) && part.template !== null;
-    return referencesIn(part).map((reference) => ({ reference, keys, written, isComputed }));
+    return referencesIn(part).map((reference) => ({ reference, keys, written, isComputed, isMoved }));
   };
-  const areLists = Array.isArray(declared) && Array.isArray(written) && declared.length === written.length;
-  if (!areLists && !(isMap(declared) && isMap(written))) return whole(declared);
+  const areLists = Array.isArray(declared) && Array.isArray(written);
+  if (!areLists && !(isMap(declared) && isMap(written))) return whole(declared, false);
   return Object.entries(declared).flatMap(([key, part]: [string, Value]) => {
-    const inner = memberAt(written, [key]);
-    return inner === undefined ? whole(part) : usesIn(part, inner, [...keys, key]);
+    if (isKnown(part)) return [];
+    const inner = areLists ? formerElement(declared, Number(key), written) : memberAt(written, [key]);
+    return inner === undefined ? whole(part, true) : usesIn(part, inner, [...keys, key]);
   });
+}
+
+/** The written element with the same literal members, such as a variable's name, or else the one in the same place. */
+function formerElement(declared: readonly Value[], at: number, written: readonly Json[]): Json | undefined {
+  const element = declared[at];
+  const literals = Object.entries(isMap(element) ? element : {}).filter(([, member]) => typeof member !== 'object');
+  const alike = written.filter((one) => literals.every(([key, member]) => memberOf(one, key) === member));
+  if (literals.length > 0 && alike.length === 1) return alike[0];
+  return declared.length === written.length ? written[at] : undefined;
 }
 
 /** Whether the text has `word` as a whole word: `10.0.0.1` is not in `10.0.0.12`. */

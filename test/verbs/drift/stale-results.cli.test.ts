@@ -318,3 +318,45 @@ it("no report has the log's own key for the sources of a secret", async () => {
   expect(fieldName('@sources[env[DB].value].from[0]')).toBe('the source of the secret in env[DB].value');
   expect(drift + history + (await run('why app'))).not.toMatch(/@sources|option sources/);
 });
+
+describe('an unapplied edit of a list that has a result', () => {
+  const SOURCE = `${PROJECT}/topics/source`;
+  const variable = (name: string, value: string) => ({ name, value });
+  const FILTERED = variable('TOPIC', '{{ steps.source.resource.name | basename }}');
+  const TAKEN = variable('IP', '{{ steps.source.resource.labels.ip }}');
+  const [LEVEL, POOL] = [variable('LEVEL', 'info'), variable('POOL', 'topics')];
+  const steps = (...env: readonly object[]) => [
+    google('source', 'pubsub.topics.ensure', { name: SOURCE }),
+    google('web', 'run.services.ensure', {
+      name: `${PROJECT}/locations/europe-west1/services/web`,
+      template: { containers: [{ image: 'web', env }] },
+    }),
+  ];
+  const open = rewinding(async () => {
+    const cloud = await openProject();
+    await cloud.outOfBand('PUT', `/v1/${SOURCE}`, { labels: { ip: 'a1', zone: 'b' } }, 'pubsub');
+    await applySteps(cloud, steps(FILTERED, TAKEN, LEVEL));
+    return { cloud };
+  });
+  const ZONE = variable('ZONE', '{{ steps.source.resource.labels.zone }}');
+
+  it.each([
+    ['adds a variable', [POOL, FILTERED, TAKEN, LEVEL]],
+    ['removes one', [FILTERED, TAKEN]],
+    ['adds one with a result', [FILTERED, TAKEN, LEVEL, ZONE]],
+    ['sorts them, and changes one', [TAKEN, variable('LEVEL', 'debug'), FILTERED]],
+  ])('is no drift if it %s', async (_, env) => {
+    const { cloud } = await open();
+    cloud.declare(steps(...env));
+    expect(await cloud.report('drift playbook.yaml')).toMatchObject({ code: 0, not_checked: [{ reason: 'grants' }] });
+  });
+
+  it('hides no result that has changed', async () => {
+    const { cloud } = await open();
+    cloud.declare(steps(POOL, FILTERED, TAKEN, LEVEL));
+    const edit = { topic: { labels: { ip: 'a2' } }, updateMask: 'labels' };
+    await cloud.outOfBand('PATCH', `/v1/${SOURCE}`, edit, 'pubsub');
+    const { resources } = await cloud.report('drift playbook.yaml --target web');
+    expect(resources).toMatchObject([{ why: expect.stringContaining('resource.labels.ip of the step source') }]);
+  });
+});
