@@ -41,6 +41,8 @@ export interface Target {
   readonly history?: FieldHistory | undefined;
   /** Drift, an adoption or a first baseline needs the undeclared fields, even where they take a read of their own. */
   readonly checksUndeclared?: boolean | undefined;
+  /** `desired` has the values of an apply that has succeeded, so each one-time command among them has run. */
+  readonly isApplied?: boolean | undefined;
   /** Accepts the changed values of variables and arguments that need no hiding. A plan has none: its digest covers them. */
   readonly mayShow?: ((text: string) => boolean) | undefined;
   /**

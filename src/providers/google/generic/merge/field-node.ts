@@ -54,6 +54,8 @@ export interface MergeInput {
   readonly keepsLiveSpelling?: boolean;
   /** The declared values have just been sent, so they count as applied where Google does not return them. */
   readonly isWritten: boolean;
+  /** The declared values are those of an apply that has succeeded. */
+  readonly isApplied?: boolean | undefined;
   /** The declared fields that the create had to leave out, and that no update has sent since. */
   readonly leftOut?: readonly string[] | undefined;
   /** Null if empty values are only compared with the last applied ones, as under `exec`. */

@@ -315,6 +315,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     createdWith: unanswered === 'create' ? Object.keys(sentInCreate(resource)) : undefined,
     emptyValues: target.emptyValues,
     checksUndeclared: target.checksUndeclared,
+    isApplied: target.isApplied,
     mayShow: target.mayShow,
     copies: await compareCopies(resource, live.body, target, reads),
   };

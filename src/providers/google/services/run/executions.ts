@@ -19,29 +19,33 @@ const REFERENCED: Readonly<Partial<Record<string, Progress>>> = {
   EXECUTION_SUCCEEDED: 'succeeded',
 };
 
+const [AWAITED, UNAWAITED] = ['runExecutionToken', 'startExecutionToken'];
+
 const RUN_AGAIN =
   "Look at the execution's logs and mend the cause. To run the job again, give runExecutionToken a new value.";
 
 /** An execution is named after its job and token, which together must have fewer than 63 characters. */
 export function refuseLongTokens(job: ValueObject): LinkProblem[] {
   const room = 62 - lastId(textAt(job, 'name')).length;
-  return ['runExecutionToken', 'startExecutionToken'].flatMap((field) => {
+  return [AWAITED, UNAWAITED].flatMap((field) => {
     if (textAt(job, field).length <= Math.max(room, 0)) return [];
     const detail = `Beside this job's name, Google takes a token of at most ${room} characters.`;
     return problem([field], detail, 'INVALID_VALUE', "shorten it, as to the first 12 characters of a commit's hash");
   });
 }
 
-const TOKEN = 'runExecutionToken';
-
 /** Null if the step declares no token, or its value is still unknown. */
 export const readExecution: ExecutionRule = async ({ fields, desired, createOnly }, job, get) => {
-  const token = fields[TOKEN];
-  if (createOnly.includes(TOKEN) || typeof token !== 'string' || token === '') return null;
-  if (!isKnown(desired[TOKEN] ?? null)) return null;
+  const field = fields[AWAITED] ? AWAITED : UNAWAITED;
+  const token = fields[field];
+  if (createOnly.includes(field) || typeof token !== 'string' || token === '') return null;
+  if (!isKnown(desired[field] ?? null)) return null;
+  // Nothing waits for such an execution. Its read only tells whether a new token has run before.
+  if (field === UNAWAITED && (job.body[field] ?? token) === token) return null;
   const name = `${job.name}/executions/${lastId(job.name)}-${token}`;
   const answer = await get(name);
-  return { field: TOKEN, token, exists: answer.kind === 'ok', readiness: readiness(name, answer, job.body) };
+  const exists = answer.kind === 'ok';
+  return { field, token, exists, readiness: field === AWAITED ? readiness(name, answer, job.body) : undefined };
 };
 
 function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): Readiness | undefined {

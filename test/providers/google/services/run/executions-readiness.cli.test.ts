@@ -94,6 +94,23 @@ describe('a job with runExecutionToken', () => {
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   });
 
+  it.each(['runExecutionToken', 'startExecutionToken'])(
+    'has no drift after going back to an earlier %s',
+    async (field) => {
+      const cloud = await open();
+      for (const token of ['1', '2', '1']) {
+        const job = { name: `${AT}/jobs/migrate`, [field]: token, template: { template: containers(token) } };
+        writeShop(cloud, google('migrate', 'run.jobs.ensure', job));
+        await cloud.applied();
+      }
+      expect(await executions(cloud)).toBe(2);
+      expectExit(await cloud.drift('--stack', 'shop', '--strict'), 0);
+      await cloud.outOfBand('DELETE', `/v2/${AT}/jobs/migrate/executions/migrate-1`, undefined, 'run');
+      expectExit(await cloud.drift('--stack', 'shop', '--strict'), 0);
+      expectExit(await cloud.plan('--detailed-exitcode'), 0);
+    },
+  );
+
   it('awaits an execution that an earlier apply left running', async () => {
     const cloud = await open({ readySeconds: 600 });
     writeShop(cloud, migrate('1', '1', { timeout: '1m' }), needing('migrate', topic('events')));
