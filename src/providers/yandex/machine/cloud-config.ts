@@ -9,7 +9,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { CLOUD_INIT_KEYS, holdsSecret } from './cloud-init-keys.ts';
+import { CHECKED_AT_CREATE, CLOUD_INIT_KEYS, holdsSecret } from './cloud-init-keys.ts';
 import { type CheckedText, type Flaw, inLines, linesWith, parseMap } from './file-checks.ts';
 
 /** cloud-init ignores user data without this first line. */
@@ -35,11 +35,12 @@ export function cloudConfig(written: string, desired: ValueObject): CheckedText 
   const hasKeys = 'ssh_public_keys' in desired;
   const errors = [...keyFlaws(text, document, config), ...(hasKeys ? userFlaws(document, config, desired) : [])];
   const editable = parseMap(body);
-  if (errors.length > 0) return refused(...errors);
+  if (errors.some(({ isOfCreate }) => !isOfCreate)) return refused(...errors);
   if ('detail' in editable) return loneDollars(text, text).length > 0 ? refused() : refused(editable);
   const content = `${HEADER}\n${hasKeys ? withKeys(editable.document, editable.config, desired) : body}`;
   // Adding the keys turns an escape such as `\x24` into a dollar, and yc's environment may have a job's token.
-  return { content, flaws: [...loneDollars(content, text), ...lockedOut(config, textAt(desired, 'ssh_public_key'))] };
+  const flaws = [...errors, ...loneDollars(content, text), ...lockedOut(config, textAt(desired, 'ssh_public_key'))];
+  return { content, flaws };
 }
 
 function loneDollars(content: string, source: string): readonly Flaw[] {
@@ -71,6 +72,7 @@ function keyFlaws(text: string, { contents }: Document, config: JsonObject): rea
     flaws.push({
       detail: `has a password, a token or a private key under the key${lines(secret)}, and metadata is not encrypted.`,
       hint: "Keep it in Lockbox, pass the secret's id in file_variables, and let the machine read it.",
+      isOfCreate: secret.every((key) => CHECKED_AT_CREATE.includes(key)),
     });
   return flaws;
 }

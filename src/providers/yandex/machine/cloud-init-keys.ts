@@ -2,13 +2,13 @@
 import { hasSecretForm } from '../../../core/secrets/secret-forms.ts';
 import { isPublicText } from '../../../core/secrets/secret-words.ts';
 import { dottedPath, eachLeaf } from '../../../core/value-paths.ts';
-import { type Json, listOf } from '../../../core/values/value.ts';
+import { type Json, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 
-/** These may have any content: they are not searched for secrets. */
-const UNSEARCHED =
+/** A secret under these keys stops only a create, because a machine that has one already can't be given another file. */
+export const CHECKED_AT_CREATE =
   'ssh_pwauth disable_root users package_update package_upgrade packages write_files runcmd final_message'.split(' ');
 
-const SEARCHED = `
+const OTHER_KEYS = `
   allow_public_ssh_keys ansible apk_repos apt apt_pipelining apt_reboot_if_required apt_update apt_upgrade
   authkey_hash autoinstall bootcmd byobu_by_default ca-certs ca_certs chef chpasswd cloud_config_modules
   cloud_final_modules cloud_init_modules create_hostname_file datasource datasource_list def_log_file
@@ -24,27 +24,36 @@ const SEARCHED = `
   .trim()
   .split(/\s+/);
 
-export const CLOUD_INIT_KEYS = [...UNSEARCHED, ...SEARCHED];
+export const CLOUD_INIT_KEYS = [...CHECKED_AT_CREATE, ...OTHER_KEYS];
 
 const SECRET_KEY =
   /(^|[-_.])(password|passwd|passphrase|token|secret|private|(private|validation)[-_]cert|(private|activation|registration|token|secret|api)[-_]key)$|^chpasswd\.list$/i;
 /** Ansible and Chef take a file's path under these keys. */
 const PATH_KEY = /\.(private_key|encrypted_data_bag_secret)$/;
+/** cloud-init's own way to give a user a password. */
+const PASSWORD_HASH = /^users\.(hashed_)?passwd$/;
 /** With these values the machine makes or has the secret itself. */
 const MADE_BY_MACHINE = /^([\w.-]+:)?(R|RANDOM)$|^system$/;
 
 /** Whether the value of a top-level key has a password, a token or a private key. */
 export function holdsSecret(key: string, value: Json): boolean {
-  if (!SEARCHED.includes(key)) return false;
+  if (!CLOUD_INIT_KEYS.includes(key)) return false;
   // A command may be a list of arguments.
-  let isFound = listOf(value).some((command) => hasSecretForm(listOf(command).join(' '), false));
+  let isFound = listOf(value).some((item) => hasSecretForm(listOf(item).join(' ') || decodedFile(item), false));
   eachLeaf({ [key]: value }, (leaf, keys) => {
     isFound ||= isSecret(String(leaf ?? ''), dottedPath(keys));
   });
   return isFound;
 }
 
+/** The text of an entry of `write_files` in base64, as keys often are. */
+function decodedFile(entry: Json): string {
+  const file = objectOf(entry);
+  return /^b(ase)?64$/.test(textAt(file, 'encoding')) ? Buffer.from(textAt(file, 'content'), 'base64').toString() : '';
+}
+
 function isSecret(text: string, path: string): boolean {
+  if (PASSWORD_HASH.test(path)) return false;
   if (hasSecretForm(text, false)) return true;
   if (!SECRET_KEY.test(path) || (PATH_KEY.test(path) && /^[~.]?\//.test(text))) return false;
   return !text.split('\n').every((line) => isPublicText(line) || MADE_BY_MACHINE.test(line));

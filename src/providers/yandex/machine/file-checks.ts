@@ -9,6 +9,8 @@ export interface Flaw {
   readonly hint: string;
   /** Default: INVALID_VALUE. */
   readonly code?: Code;
+  /** It stops a new machine, and leaves alone one that exists. */
+  readonly isOfCreate?: boolean;
 }
 
 export interface CheckedText {

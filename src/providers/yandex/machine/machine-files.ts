@@ -67,6 +67,13 @@ export async function machineFileProblems(machine: Machine, place: CopyPlace | n
   return (await Promise.all(checked)).flatMap(({ problems }) => problems);
 }
 
+/** The errors that only a new machine has. No check without the cloud can tell that it is new. */
+export async function createErrors(machine: Machine, place: CopyPlace): Promise<readonly Diagnostic[]> {
+  return USER_DATA.input in machine.declaration.options
+    ? errorsAmong((await check(USER_DATA, machine, place)).ofCreate)
+    : [];
+}
+
 /** The errors that the variables' present values cause. */
 export async function fillErrors(machine: Machine, place: CopyPlace): Promise<readonly Diagnostic[]> {
   return VARIABLES in machine.desired ? errorsAmong(await machineFileProblems(machine, place)) : [];
@@ -74,8 +81,8 @@ export async function fillErrors(machine: Machine, place: CopyPlace): Promise<re
 
 /** The text for the file's private copy. Throws DiagnosticError, which never quotes the file. */
 export async function contentToSend(file: MachineFile, machine: Machine, place: CopyPlace): Promise<string> {
-  const { content, problems } = await check(file, machine, place);
-  throwErrors(errorsAmong(problems));
+  const { content, problems, ofCreate } = await check(file, machine, place);
+  throwErrors(errorsAmong([...problems, ...ofCreate]));
   return content;
 }
 
@@ -105,10 +112,12 @@ async function check(file: MachineFile, machine: Machine, place: CopyPlace) {
     const detail = `The ${file.noun} is copied to TMPDIR, whose path has a character that yc reads as a separator.`;
     problems.push(problem([file.input], detail, 'UNSAFE_FILE', 'TMPDIR=/tmp'));
   }
-  if (text === undefined) return { content: '', problems };
+  if (text === undefined) return { content: '', problems, ofCreate: [] };
   const { content, flaws } = file.check(filled(text, mapAt(machine.desired, VARIABLES)), machine.desired);
   const all = [...flaws, ...(Buffer.byteLength(content) > MAX_BYTES ? [TOO_LARGE] : []), ...unfilledResults(text)];
-  return { content, problems: [...problems, ...all.map((flaw) => problemOf(flaw, file, machine))] };
+  const among = (wanted: boolean) =>
+    all.filter(({ isOfCreate = false }) => isOfCreate === wanted).map((flaw) => problemOf(flaw, file, machine));
+  return { content, problems: [...problems, ...among(false)], ofCreate: among(true) };
 }
 
 /** Gives the text despite a wrong mode or digest, so that one run tells all problems. */

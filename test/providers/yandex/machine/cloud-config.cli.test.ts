@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
-import { openYcCloudInside } from '../../../support/cloud/yandex.ts';
+import { flat } from '../../../support/cloud/responses.ts';
+import { openYcCloudInside, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { declareWorkflow, openConverged } from '../../../support/scenes/yandex.ts';
 import { KEYS, machine, machineOf } from '../support/basic-kinds.ts';
 
@@ -54,5 +55,64 @@ describe('user data', () => {
       users: ['default'],
       ssh_authorized_keys: KEYS,
     });
+  });
+});
+
+describe("a secret among a machine's commands, files or users", () => {
+  const SECRET = 'x7Kq92mfLp';
+  const KEY = `-----BEGIN PRIVATE KEY-----\n${SECRET}\n-----END PRIVATE KEY-----\n`;
+  const COMMAND = `runcmd: [docker login --password ${SECRET}]\n`;
+
+  function withFile(cloud: YcCloud, text: string, input: object = {}): void {
+    cloud.writeText('init', text);
+    declareWorkflow(cloud, machine({ user_data_file: 'init', user_data_sha256: sha256Hex(text), ...input }));
+  }
+
+  it.each([
+    ['a command', COMMAND],
+    ['a list of arguments', `runcmd: [[docker, login, --password, ${SECRET}]]`],
+    ['a file', `write_files:\n  - path: /etc/app.env\n    content: |\n      A=1\n      DB_PASSWORD=${SECRET}\n`],
+    ['a file in base64', `write_files: [{ path: /etc/tls.key, encoding: b64, content: ${btoa(KEY)} }]`],
+    ['a user', `users: [default, { name: ops, plain_text_passwd: ${SECRET} }]`],
+  ])('stops a new machine: %s', async (_, text) => {
+    const cloud = await openYcCloudInside();
+    withFile(cloud, text);
+    const { code, stdout } = await cloud.run(['plan', 'playbook.yaml']);
+    expect(flat(stdout)).toMatch(/private key under the key in line 1.*Keep it in Lockbox/);
+    expect([code, stdout.includes(SECRET)]).toEqual([3, false]);
+  });
+
+  it('is not found where the machine reads it from Lockbox, nor in ordinary settings', async () => {
+    const cloud = await openYcCloudInside();
+    const text = `users: [default, { name: ops, lock_passwd: false, passwd: "$$6$$rounds=4096$$a1B2$$c3D4e5F6" }]
+write_files:
+  - path: /etc/ssh/sshd_config.d/10.conf
+    content: |
+      PasswordAuthentication no
+  - path: /etc/app.conf
+    content: |
+      password_encryption = scram-sha-256
+      ssl_certificate_key /etc/ssl/private/app.key;
+      password_file: /run/secrets/db
+      SECRET_ID=\${SECRET_ID}
+runcmd:
+  - TOKEN=$$(yc iam create-token)
+  - 'curl -H "Authorization: Bearer $$TOKEN" https://payload.lockbox.api.cloud.yandex.net/lockbox/v1/secrets/\${SECRET_ID}/payload'
+  - DB_PASSWORD=$$(yc lockbox payload get --id \${SECRET_ID} --key password)
+  - echo $$TOKEN | docker login --username iam --password-stdin cr.yandex
+`;
+    withFile(cloud, text, { file_variables: { SECRET_ID: 'e6q0a1b2c3d4e5f6g7h8' } });
+    await cloud.applied();
+    expect(machineOf(cloud)?.metadata['user-data']).toContain('--id e6q0a1b2c3d4e5f6g7h8');
+  });
+
+  it('is no error of a machine that exists, but stops its replacement', async () => {
+    const cloud = await openYcCloudInside();
+    withFile(cloud, 'runcmd: [date]\n');
+    await cloud.applied();
+    withFile(cloud, COMMAND);
+    expect((await cloud.plan()).stdout).not.toContain('Lockbox');
+    const { plan } = await cloud.plan('--replace', 'vm');
+    expect(plan.steps.at(-1)).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'INVALID_VALUE' }] });
   });
 });

@@ -122,7 +122,7 @@ const CONTENTS: readonly [what: string, content: string | Buffer, word: string |
   ['a public key', 'apt: { sources: { docker: { keyid: 9DC8, key: public } } }', null],
   ['a token that the machine fetches', 'bootcmd: ["TOKEN=$$(cat /run/token)"]', null],
   ['a random password', 'chpasswd: { list: ["ops:RANDOM"] }', null],
-  ['a password under a key that was always accepted', 'users: [{ name: ops, plain_text_passwd: abcd }]', null],
+  ['a password that stops only a create', 'users: [{ name: ops, plain_text_passwd: abcd }]', null],
   ['a password', 'chpasswd: { users: [{ name: ops, password: abcd }] }', 'Lockbox'],
   ['a secret behind a flag', 'bootcmd: [docker login --password abcd]', 'Lockbox'],
   ['a secret in a list of arguments', 'bootcmd: [[docker, login, --password, abcd]]', 'Lockbox'],
