@@ -1,13 +1,21 @@
 import { driftVerdict } from '../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, onePerDetail } from '../core/diagnostics.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
-import { recordedProtection } from '../core/log/fold.ts';
+import { type Owned, recordedProtection } from '../core/log/fold.ts';
 import { redact } from '../core/secrets/redaction.ts';
 import { namesNobody } from '../core/steps/authoritative-grants.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import { reasonText, type Skip, shownHold } from '../core/steps/hold-reasons.ts';
 import type { Step } from '../core/steps/step.ts';
-import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
+import {
+  display,
+  displayObject,
+  isKnown,
+  type JsonObject,
+  knownAfterApply,
+  objectOf,
+  referencesIn,
+} from '../core/values/value.ts';
 import { hasOtherId } from '../ownership/identity/resource-index.ts';
 import { isProtected, protectionOf, withoutGuard } from '../ownership/protection/protection.ts';
 import { acceptedDriftNote, dangersOfAccepted, unacceptedDriftWarning } from './dangers/accepted-values.ts';
@@ -168,6 +176,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
     otherStacks: reachedStacks(run),
     group: groupOf(run),
+    isBroadRole: (role) => isBroadRole(run, role),
     liftsProtection: liftsProtection(run),
   };
 }
@@ -192,6 +201,18 @@ function groupOf({
       .map((one) => catalogue.traitsOf(one.resourceType).groupAsMember?.(objectOf(one.lastDesired))),
   ];
   return names.find((name) => name != null) ?? String(display(group));
+}
+
+/** A new role's name may be a result of its step, and so still be unknown. */
+function isBroadRole({ desired, dependencies, ownership }: PlannedStep, role: string): boolean {
+  const source = referencesIn(desired).find((reference) => knownAfterApply(reference) === role)?.address;
+  const isDeclared = dependencies.some(({ item: { catalogue, spec }, address, desired: fields }) => {
+    const name = catalogue.traitsOf(spec.resourceType).broadRole?.(displayObject(fields));
+    return name != null && (name === role || address === source);
+  });
+  const isLogged = ({ provider, resourceType, lastDesired }: Owned) =>
+    ownership.catalogues.get(provider)?.traitsOf(resourceType).broadRole?.(objectOf(lastDesired)) != null;
+  return isDeclared || ownership.withBareId(role).some(isLogged);
 }
 
 /** Whether the step records a `protect: false` that ends a protection. The cloud's own has a danger of its own. */

@@ -154,13 +154,15 @@ export interface GrantsQuery {
   readonly all: OwnershipModel;
   /** Patterns of members whose grants are left out. Null: the cloud's own agents. */
   readonly leaveOut: readonly string[] | null;
+  /** Only grants to everybody are findings, and no project or folder is read for holding `mine`. */
+  readonly isOnlyPublic?: boolean;
   /** The grants that the cloud itself manages are findings too. */
   readonly includesKept?: boolean;
   /** Milliseconds since the epoch, for grants that expire. Default: the system's time. */
   readonly now?: number;
 }
 
-/** The reads of `--who`, `--unmanaged` and `--grants`. A cloud's failure is a result, not an exception. */
+/** The reads of `--who`, `--unmanaged` and the searches for grants. A cloud's failure is a result, not an exception. */
 export interface Watcher {
   /** The role that lets a caller see who changed a resource. */
   readonly historyRole: string;

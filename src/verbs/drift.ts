@@ -21,9 +21,13 @@ import { checkResults, mayHaveOldAddress } from './drift/stale-results.ts';
 import { logGaps, stackNotice } from './watching/owned-report-parts.ts';
 
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
-export async function findDrift(request: DriftRequest, sessions = readSessions()): Promise<DriftReport> {
+export async function findDrift(
+  request: DriftRequest,
+  sessions = readSessions(),
+  finding = findSubjects(request, sessions),
+): Promise<DriftReport> {
   const { state, stack, options } = request;
-  const subjects = await findSubjects(request, sessions);
+  const subjects = await finding;
   const { selected, total, ownership, playbooks, located } = subjects;
   const checkingResults = checkResults(request, subjects, sessions);
   const stale = checkingResults.then((found) => found.stale);

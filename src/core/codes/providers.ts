@@ -72,7 +72,7 @@ export const PROVIDERS = {
     'An entry of ignore can go',
     'The entry accepts a grant that the live policy does not have. If the entry stays and somebody grants the role again, no report tells you.',
   ),
-  GRANTS_UNCHECKED: warn("A resource's grants are unchecked", "`--grants` could not read the resource's IAM policy."),
+  GRANTS_UNCHECKED: warn("A resource's grants are unchecked", "`infra` could not read the resource's IAM policy."),
   DANGERS_UNCHECKED: warn(
     "An unmanaged resource's grants are unchecked",
     "`orphans --unmanaged` could not read a finding's policy, so it can't say whether the resource is open to others.",

@@ -120,6 +120,8 @@ export interface Sighted {
    * A resource that is proven to be the cloud's own is left out, so that a mistaken finding of it ends in silence.
    */
   readonly sighted?: readonly string[] | undefined;
+  /** The URNs and names of the live grants in those places that the search was not asked to judge. */
+  readonly unjudged?: readonly string[] | undefined;
 }
 
 export interface TerraformRemedies {
@@ -231,7 +233,7 @@ export interface DriftReport
   /** The fields, keys and grants that `drift` deliberately does not compare. */
   readonly leftOut?: readonly LeftOut[];
   /**
-   * The live grants that no stack owns. Present only under `--grants`, or if the playbook has an authoritative step.
+   * The live grants that no stack owns. Without `--grants` or an authoritative step, present only for public ones.
    */
   readonly grants?: readonly UncoveredGrant[] | undefined;
   /** The findings of `--known` that have ended without a proven undo. The JSON has a warning for each. */
@@ -385,6 +387,10 @@ export function isDangerousGrant({ isPublic, administers = false }: UncoveredGra
   return isPublic || administers;
 }
 
+export function isOfUnreadPolicy({ code, unread }: Diagnostic): boolean {
+  return code === 'GRANTS_UNCHECKED' || (code === 'PERMISSION_DENIED' && unread?.grantsOn !== undefined);
+}
+
 /** The gap for the diagnostics of a search for grants. */
 export function unreadPolicies(diagnostics: readonly Diagnostic[]): readonly Gap[] {
   const names = [...new Set(diagnostics.flatMap(({ unread }) => unread?.grantsOn ?? []))];
@@ -408,7 +414,7 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
   const all = [
     ...gaps,
     ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_metadata, unread_variables }),
-    ...unreadPolicies(withCode('GRANTS_UNCHECKED')),
+    ...unreadPolicies(diagnostics.filter(isOfUnreadPolicy)),
   ];
   // Sort the gap `grants` last: nearly every run has it, and it must not distract from rarer gaps.
   return all.toSorted((a, b) => Number(a.reason === 'grants') - Number(b.reason === 'grants'));

@@ -20,6 +20,7 @@ const SORTS = {
   unread_policies: 'failure',
   unread_references: 'failure',
   unread_catalogues: 'either',
+  public_access: 'limit',
   unsearched_grants: 'limit',
   unknown_agents: 'limit',
   authoritative_steps: 'limit',

@@ -125,8 +125,8 @@ const END_OF_WHOLE: Readonly<Record<string, Partial<Record<Verdict | 'null', End
   modified: { in_sync: 'undone', null: 'unwatched' },
 };
 
-export function endsOfDrift({ resources, violations = [], sighted }: DriftReport, isStrict: boolean): Ends {
-  const ofSearch = endsOfSearch(sighted);
+export function endsOfDrift({ resources, violations = [], sighted, unjudged }: DriftReport, isStrict: boolean): Ends {
+  const ofSearch = endsOfSearch(sighted, unjudged);
   const byUrn = lazily(() => new Map(resources.map((entry) => [entry.urn, entry])));
   // A resource that Terraform has made again may have a new id.
   const byAddress = lazily(() => new Map(resources.map((one) => [one.terraform && addressMark(one.terraform), one])));
@@ -239,10 +239,11 @@ function endOfViolation(
 }
 
 /** A finding of a search ends when it is deleted. Only a search of its place can tell that. */
-export function endsOfSearch(sighted: readonly string[] = []): Ends {
+export function endsOfSearch(sighted: readonly string[] = [], unjudged: readonly string[] = []): Ends {
+  const skipped = lazily(() => new Set(unjudged.map(sightMark)));
   const names = lazily(() => new Map(sighted.map((name) => [sightMark(name), name])));
   const endOf = ({ sort, subject, place = '' }: TrackedFinding): End => {
-    if (subject === undefined) return 'unknown';
+    if (subject === undefined || skipped().has(subject)) return 'unknown';
     if (names().has(subject)) return 'kept';
     return sort === 'orphan' || names().has(place) ? 'undone' : 'unknown';
   };

@@ -1,6 +1,6 @@
 import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
 import type { WatchOptions } from '../../verbs/watching/owned-report-parts.ts';
-import { type FlagName, leftOutMembers } from '../flags.ts';
+import { leftOutMembers } from '../flags.ts';
 import { completeHints, type HintContext } from '../hints/next-command.ts';
 import { withoutEffect } from '../unused-flags.ts';
 import { priceCatalogues } from '../wiring/catalogues.ts';
@@ -25,7 +25,7 @@ export async function watchOptions(call: Call & HintContext, { config }: Workspa
 }
 
 /** For a run that loads no playbook. `further` flags are idle too. */
-export function warnOfPlaybookFlags({ command, flags, listener }: Call, where: string, ...further: FlagName[]): void {
-  const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg', ...further] as const;
+export function warnOfPlaybookFlags({ command, flags, listener }: Call, where: string): void {
+  const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg'] as const;
   for (const warning of withoutEffect(flags, idle, `on infra ${command} ${where}`)) listener.warnNow(warning);
 }

@@ -42,6 +42,8 @@ export interface DangerContext extends OutsideContext {
   readonly gainsNothing?: boolean;
   /** For a membership: its group, by its address if the playbook or the log has that. */
   readonly group?: string | undefined;
+  /** Whether the role is a custom one of the playbook or the log that lets its holders grant roles. */
+  readonly isBroadRole?: (role: string) => boolean;
   /** The step records `protect: false` for a resource that is protected until then. */
   readonly liftsProtection?: boolean;
   /** The other stacks that claim the resource, and those that claim contents which its delete takes along. */
@@ -93,7 +95,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
     ...otherStackDangers(context),
     ...warningDangers(step),
     ...lifted,
-    ...valueDangers(step, context).map((danger) => inGroup(danger, context)),
+    ...valueDangers(step, context).map((danger) => withBreadth(inGroup(danger, context), context)),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
     ...restorationDangers(step, context),
     ...(context.ofLostData ?? (isRemade || isUnfinished ? [] : outsideChanges(step, context))),
@@ -190,6 +192,11 @@ function valueDangers(step: Step, context: DangerContext): readonly Danger[] {
 
 function inGroup(danger: Danger, { group }: DangerContext): Danger {
   return group && 'grant' in danger ? { ...danger, grant: { ...danger.grant, resource: group } } : danger;
+}
+
+function withBreadth(danger: Danger, { isBroadRole }: DangerContext): Danger {
+  const isBroad = 'grant' in danger && isBroadRole?.(danger.grant.role) === true;
+  return isBroad ? { ...danger, grant: { ...danger.grant, isBroad } } : danger;
 }
 
 function restorationDangers({ kind, diagnostics }: Step, { catalogue }: DangerContext): readonly Danger[] {

@@ -5,10 +5,12 @@ import { readSessions, type Sessions } from '../../ownership/cloud-readers.ts';
 import { placeNames } from '../../ownership/place-names.ts';
 import { findDrift } from '../drift.ts';
 import { withOneEnableCommand } from '../watching/disabled-apis.ts';
-import { withoutGrants, withUnownedGrants } from '../watching/grants.ts';
+import { type RunQuery, withoutGrants, withUnownedGrants } from '../watching/grants.ts';
 import { refuseUnknown, unlistedStacks, type WatchOptions } from '../watching/owned-report-parts.ts';
 import { finishDrift } from './finish.ts';
+import { findPublicGrants, withPublicGrants } from './public-grants.ts';
 import type { DriftRequest } from './request.ts';
+import { type DriftSubjects, findSubjects } from './resources-to-check.ts';
 import { withUnallowedGrants, withUnreadAuthority } from './unallowed-grants.ts';
 
 type OfStack = 'stack' | 'authOf' | 'playbook' | 'options';
@@ -22,6 +24,11 @@ interface StacksRun extends WatchOptions, Omit<DriftRequest, OfStack> {
   readonly written: ReadonlyMap<string, Written> | undefined;
 }
 
+interface Started {
+  readonly request: DriftRequest;
+  readonly subjects: Promise<DriftSubjects>;
+}
+
 export async function runDrift(run: StacksRun): Promise<DriftReport> {
   const { state, stacks, unloadedStacks = [], grantSearch, written, now } = run;
   const knownWords = new Set<string>();
@@ -30,20 +37,22 @@ export async function runDrift(run: StacksRun): Promise<DriftReport> {
     providers.add(provider);
     return sessionOf(provider);
   };
-  const compared = await Promise.all(
-    run.toCheck.map(async (own) => {
-      const request: DriftRequest = { ...run, ...own, ...(stacks && { knownWords }) };
-      const report = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
-      return { request, report: written ? withWrites(report, written) : report };
+  const started = run.toCheck.map((own): Started => {
+    const request: DriftRequest = { ...run, ...own, ...(stacks && { knownWords }) };
+    return { request, subjects: findSubjects(request, sessions) };
+  });
+  const comparing = Promise.all(
+    started.map(async ({ request, subjects }) => {
+      const report = await withUnallowedGrants(request, await findDrift(request, sessions, subjects), sessions);
+      const dated = written ? withWrites(report, written) : report;
+      return { request, report: grantSearch ? dated : withoutGrants(request, withUnreadAuthority(request, dated)) };
     }),
   );
-  // Stacks may share a project, so one search for grants serves them all.
+  // Stacks may share a project or a resource, so one search for grants serves them all.
+  const query = { all: state.model, now };
   const checks = grantSearch
-    ? await withUnownedGrants(compared, { ...grantSearch, all: state.model, now })
-    : compared.map(({ request, report }) => ({
-        request,
-        report: withoutGrants(request, withUnreadAuthority(request, report)),
-      }));
+    ? await withUnownedGrants(await comparing, { ...grantSearch, ...query })
+    : withPublicGrants(...(await Promise.all([comparing, searchBeside(started, query, sessions)])));
   const found = await finishDrift(run, checks);
   if (stacks) refuseUnknown(run, (word) => knownWords.has(word));
   const diagnostics = run.completeHints(withOneEnableCommand(found.diagnostics));
@@ -57,6 +66,15 @@ export async function runDrift(run: StacksRun): Promise<DriftReport> {
     diagnostics: diagnostics.filter((one) => !isOpenEdit(one)),
     editWarnings: diagnostics.filter(isOpenEdit),
   };
+}
+
+/** Does not wait for the comparison, so it costs no round trip of its own. */
+async function searchBeside(started: readonly Started[], query: Pick<RunQuery, 'all' | 'now'>, sessions: Sessions) {
+  const checked = started.map(async ({ request, subjects }) => ({
+    request,
+    owned: (await subjects).selected.flatMap(({ owned }) => owned ?? []),
+  }));
+  return findPublicGrants(await Promise.all(checked), query, sessions);
 }
 
 /** There is drift, a dangerous finding has ended without an undo, or `--strict` has met a stack that infra.yaml does not list. */

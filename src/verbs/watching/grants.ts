@@ -1,5 +1,6 @@
 // `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
 import {
+  type Code,
   type Diagnostic,
   DiagnosticError,
   detailText,
@@ -12,7 +13,7 @@ import { type DriftReport, type FoundGrants, grantGaps, unreadPolicies } from '.
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
-import { type CloudAccess, providerRequest } from '../../ownership/cloud-readers.ts';
+import { type CloudAccess, providerRequest, type Sessions } from '../../ownership/cloud-readers.ts';
 import { Ownership } from '../../ownership/identity/resource-index.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import { type GrantsQuery, leftOutGrants, uncheckedGrants } from '../../providers/watcher-port.ts';
@@ -31,7 +32,7 @@ interface Share {
   readonly mine: readonly Owned[];
 }
 
-type RunQuery = Omit<GrantsQuery, 'mine' | 'ofOtherReaders'>;
+export type RunQuery = Omit<GrantsQuery, 'mine' | 'ofOtherReaders'>;
 
 /** The resources, grouped by the provider that reads them. */
 export function byReader(shares: readonly Share[]) {
@@ -55,7 +56,7 @@ export function byReader(shares: readonly Share[]) {
 }
 
 /** Searches every cloud for grants that nobody owns. Throws DiagnosticError if none of them can be asked. */
-export async function findGrants(shares: readonly Share[], query: RunQuery): Promise<FoundGrants> {
+export async function findGrants(shares: readonly Share[], query: RunQuery, sessions?: Sessions): Promise<FoundGrants> {
   const groups = await Promise.all(
     byReader(shares).map(async ({ owned, reader }) => ({ owned, opened: await reader })),
   );
@@ -65,6 +66,8 @@ export async function findGrants(shares: readonly Share[], query: RunQuery): Pro
   if (refusals.length > 0 && refusals.length === groups.length) throw new DiagnosticError(refusals);
   const searches = groups.map(async ({ owned, opened }): Promise<FoundGrants> => {
     if (opened.kind === 'unusable') return { grants: [], diagnostics: [] };
+    // A watcher goes on with the reads of its provider's newest session.
+    sessions?.(opened.provider);
     const ofOtherReaders = groups.flatMap((other) => (other.owned === owned ? [] : other.owned));
     const found = await opened.provider.watcher?.findGrants({ ...query, mine: owned, ofOtherReaders });
     return found ?? { grants: [], diagnostics: [], unsearched: owned.length };
@@ -77,6 +80,7 @@ export async function findGrants(shares: readonly Share[], query: RunQuery): Pro
     exemptions: found.flatMap(({ exemptions = [] }) => exemptions),
     searched: found.flatMap(({ searched = [] }) => searched),
     sighted: found.flatMap(({ sighted = [], searched = [] }) => [...sighted, ...searched.map(({ name }) => name)]),
+    unjudged: found.flatMap(({ unjudged = [] }) => unjudged),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${detailText(one)}`, one])).values()],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
@@ -84,6 +88,11 @@ export async function findGrants(shares: readonly Share[], query: RunQuery): Pro
     agents: found.flatMap(({ agents = [] }) => agents),
     knownProjects: found.flatMap(({ knownProjects = [] }) => knownProjects),
   };
+}
+
+/** Like `findGrants`, but a cloud that can't be asked is among the result's diagnostics. */
+export function searchGrants(...asked: Parameters<typeof findGrants>): Promise<FoundGrants> {
+  return findGrants(...asked).catch((error: unknown) => ({ grants: [], diagnostics: diagnosticsOf(error) }));
 }
 
 export function joinModels(ofLog: OwnershipModel, foreign: OwnershipModel | undefined): OwnershipModel {
@@ -101,7 +110,7 @@ function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
   return [...same.values()].flatMap((all) => all.find(({ holder }) => holder !== null) ?? all.slice(0, 1));
 }
 
-/** Adds the gap of a run without `--grants`, which reads only the grants that steps declare. */
+/** Adds the gap of a run without `--grants`, which misses other people's grants to named members. */
 export function withoutGrants({ state }: CloudRequest, report: DriftReport): DriftReport {
   const grants = report.resources.filter(({ urn }) => state.model.owned.has(urn)).length;
   return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
@@ -113,8 +122,8 @@ export interface Checked {
 }
 
 /**
- * `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission.
- * `whyUnknown` is set if the run lacks a state or a log.
+ * `drift --grants`. A refused read of an owned resource's policy is an error. Any other unread policy is a warning: the
+ * caller may have no rights on a resource that is not the stack's. `whyUnknown` is set if the run lacks a state or a log.
  */
 export async function withUnownedGrants(
   checks: readonly Checked[],
@@ -122,27 +131,30 @@ export async function withUnownedGrants(
   whyUnknown?: Diagnostic,
 ): Promise<readonly Checked[]> {
   const shares = checks.map((check) => ({ request: check.request, stack: null, mine: ownedIn(check) }));
-  const found = await findGrants(shares, query).catch((error: unknown) => ({
-    grants: [],
-    diagnostics: diagnosticsOf(error),
-  }));
-  const asWarning = (why: Diagnostic) =>
-    isError(why)
-      ? diagnostic('GRANTS_UNCHECKED', detailText(why), {
-          urn: why.urn,
-          hint: why.hint,
-          unread: { grantsOn: why.unread?.grantsOn, isDenied: why.unread?.isDenied },
-        })
-      : why;
+  const found = await searchGrants(shares, query);
+  const entries = checks.flatMap(({ report }) => report.resources);
   // An entry may also accept that a declared grant is not created yet.
-  const declared = new Set(checks.flatMap(({ report }) => report.resources.map(({ urn }) => urn)));
+  const declared = new Set(entries.map(({ urn }) => urn));
+  // A cloud may refuse a read because the resource is gone.
+  const existing = new Set<string | null>(entries.filter(({ drift }) => drift !== 'missing').map(({ urn }) => urn));
   const spent = checks.slice(0, 1).flatMap(({ request }) => spentIgnores(request, found));
-  const diagnostics = found.diagnostics.map(asWarning);
+  const diagnostics = found.diagnostics.map((why) =>
+    why.unread?.isDenied && existing.has(why.urn) ? recoded('PERMISSION_DENIED', why) : asWarning(why),
+  );
   const all = { ...found, diagnostics, spentIgnores: spent.filter((urn) => !declared.has(urn)) };
   return withGrants(checks, whyUnknown ? withoutHomeFindings(all, whyUnknown) : all);
 }
 
-function ownedIn({ request, report }: Checked): readonly Owned[] {
+export function asWarning(why: Diagnostic): Diagnostic {
+  return isError(why) ? recoded('GRANTS_UNCHECKED', why) : why;
+}
+
+function recoded(code: Code, why: Diagnostic): Diagnostic {
+  const unread = { grantsOn: why.unread?.grantsOn, isDenied: why.unread?.isDenied };
+  return diagnostic(code, detailText(why), { urn: why.urn, hint: why.hint, unread });
+}
+
+export function ownedIn({ request, report }: Checked): readonly Owned[] {
   return report.resources.flatMap(({ urn }) => request.state.model.owned.get(urn) ?? []);
 }
 
@@ -150,7 +162,7 @@ function ownedIn({ request, report }: Checked): readonly Owned[] {
  * Gives each finding to one report: to the one that has it from an authoritative step, or else to its stack's. The
  * first report gets all the rest.
  */
-function withGrants(checks: readonly Checked[], found: FoundGrants): readonly Checked[] {
+export function withGrants(checks: readonly Checked[], found: FoundGrants): readonly Checked[] {
   const byStack = new Map(checks.flatMap((check) => ownedIn(check).map(({ stack }) => [stack, check] as const)));
   const told = new Map(
     checks.flatMap((check) => (check.report.grants ?? []).map(({ urn, stack }) => [urn, { check, stack }] as const)),
@@ -241,6 +253,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
     ...report,
     grants: sorted.grants,
     sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
+    unjudged: [report, ...found].flatMap(({ unjudged = [] }) => unjudged),
     leftOut,
     gaps: [...(report.gaps ?? []), ...grantGaps(found.map((one) => withoutIgnoredAgents(request, one)))],
     diagnostics: [

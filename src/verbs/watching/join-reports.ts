@@ -24,6 +24,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     uncomparedSecrets: all.flatMap(({ uncomparedSecrets = [] }) => uncomparedSecrets),
     unallowed: all.flatMap(({ unallowed = [] }) => unallowed),
     sighted: all.flatMap(({ sighted = [] }) => sighted),
+    unjudged: all.flatMap(({ unjudged = [] }) => unjudged),
     endedEdits: [...new Set(all.flatMap(({ endedEdits = [] }) => endedEdits))],
     playbookSteps: all.flatMap(({ playbookSteps = [] }) => playbookSteps),
     violations: first.violations && all.flatMap(({ violations = [] }) => violations),

@@ -2,6 +2,7 @@
 
 import { type Code, type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import { kindsText } from '../../core/documents/inventory.ts';
+import { isOfUnreadPolicy } from '../../core/documents/reports.ts';
 import { type FailureReason, type Gap, type GapReason, isRoutineGap } from '../../core/documents/unchecked-reasons.ts';
 import { count, escapeText } from '../text.ts';
 
@@ -30,6 +31,8 @@ const WORDS: Readonly<Record<GapReason, Wording>> = {
     `${count(number, 'reference')} whose resource could not be read (${shortList(names)})`,
   unread_catalogues: (number, names) =>
     `${count(number, 'value')} whose catalogue could not be read (${shortList(names)})`,
+  public_access: (_, names) =>
+    `public access to ${shortList(names)} (the read was refused; ask for roles/iam.securityReviewer, or on Yandex for auditor)`,
   unsearched_grants: (number, names) =>
     `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name${bindingsOf(names)}`,
   unknown_agents: (number, names) => unknownAgentWords(number, names.join(', ')),
@@ -127,6 +130,8 @@ function bindingsOf(buckets: readonly string[]): string {
 const named = (words: string, names: readonly string[]) =>
   names.length === 0 ? words : `${words} (${shortList(names)})`;
 
+const lastPart = (name: string) => name.slice(name.lastIndexOf('/') + 1);
+
 /** A limit keeps its remedy, and the names that its count would not tell. Without an entry, it has its whole words. */
 const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unselected_steps: (number) => `${count(number, 'step')} (--target or --exclude)`,
@@ -142,6 +147,7 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unread_variables: (number) => `variables of ${count(number, 'function')}`,
   unread_members: (number) => count(number, 'undeclared list'),
   unread_catalogues: (_, names) => `whether ${shortList(names)} ${names.length === 1 ? 'exists' : 'exist'}`,
+  public_access: (_, names) => `public access to ${shortList(names.map(lastPart))} (read refused)`,
   unsearched_grants: (number, names) => `grants on ${count(number, 'Yandex resource')}${bindingsOf(names)}`,
   unknown_agents: (number, names) => named(`grants of ${count(number, 'service agent')}`, names),
   authoritative_steps: (_, names) => `authoritative steps of ${shortList(names)} (give the playbooks)`,
@@ -206,7 +212,7 @@ const FAILURES: Readonly<Record<FailureReason, Wording>> = {
 /** The diagnostics that are a failure's warning already. */
 const TOLD_BY: Readonly<Partial<Record<GapReason, (diagnostic: Diagnostic) => boolean>>> = {
   unread_metadata: withCode('METADATA_UNCHECKED'),
-  unread_policies: withCode('GRANTS_UNCHECKED'),
+  unread_policies: isOfUnreadPolicy,
   unread_assets: withCode('PARTIAL_SEARCH'),
   unread_log: ({ unread }) => unread?.hidesFacts === true,
   skipped_states: withCode('STATE_SKIPPED'),

@@ -6,6 +6,7 @@ import { sha256Hex } from '../../../src/core/values/value.ts';
 import { openNights, openNightsOf } from '../../support/ci/nights.ts';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
+import { respond } from '../../support/cloud/responses.ts';
 import { grant, setPolicy, topic } from '../../support/scenes/terraform-shop.ts';
 import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
 import { adopt, byHand, FIREWALL, openShop, SHOP } from '../../support/scenes/watching.ts';
@@ -284,7 +285,9 @@ test.each(seeds.flatMap((seed) => [true, false].map((hasState) => ({ seed, hasSt
       // A grant that has entered the state is a resource, whose own failed reads count from then on.
       const isGrantUnread = hasState && failed === world.grant.name && world.grant.position === 'accepted';
       failedNightsOfGrant = isGrantUnread ? failedNightsOfGrant + 1 : 0;
-      if (failed !== '') cloud.deny(READS[failed] ?? '');
+      // A refused policy would also fail the job.
+      if (failed === 'secrets/key') respond(cloud, READS[failed] ?? '', 400, { error: { code: 400, message: 'No.' } });
+      else if (failed !== '') cloud.deny(READS[failed] ?? '');
       const { told } = await night();
       const read = observers.filter(({ name }) => name !== failed);
       for (const observer of read) hasOtherEnds = observer.check(world, told.join()) || hasOtherEnds;

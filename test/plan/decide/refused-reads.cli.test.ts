@@ -29,12 +29,12 @@ test('the create of an owned resource that the caller may not see has a warning'
   expect(stdout).toMatch(/^warning: 1 resource could not be read\.$.*Incomplete/ms);
 });
 
-test('the warning about unchecked grants names its step', async () => {
+test('the error about unchecked grants names its step', async () => {
   const cloud = await openProject();
   cloud.declare([topicNamed('jobs', 'queue')]);
   await cloud.applied();
   cloud.emulator.addFault({ path: 'topics.*getIamPolicy', action: refusal('pubsub.topics.getIamPolicy') });
-  expect((await cloud.drift('--grants')).stdout).toMatch(/GRANTS_UNCHECKED.*\n +at jobs: Pub\/Sub topic/);
+  expect((await cloud.drift('--grants')).stdout).toMatch(/PERMISSION_DENIED.*\n +at jobs: Pub\/Sub topic/);
 });
 
 test('a resource that was read and conflicts with its step is not called unread', async () => {
@@ -46,7 +46,7 @@ test('a resource that was read and conflicts with its step is not called unread'
   expect(stdout).not.toContain('could not be read');
 });
 
-test.each([403, 400])('unchecked grants with one cause share a warning: %i', async (status) => {
+test.each([403, 400])('unchecked grants with one cause share a message: %i', async (status) => {
   const cloud = await openProject();
   cloud.declare(['one', 'two', 'three'].map((name) => topicNamed(name, name)));
   await cloud.applied();
@@ -56,7 +56,7 @@ test.each([403, 400])('unchecked grants with one cause share a warning: %i', asy
     action: status === 403 ? refusal('pubsub.topics.getIamPolicy') : other,
   });
   const { stdout } = await cloud.drift('--grants');
-  expect(stdout.match(/GRANTS_UNCHECKED/g)).toHaveLength(1);
+  expect(stdout.match(status === 403 ? /PERMISSION_DENIED/g : /GRANTS_UNCHECKED/g)).toHaveLength(1);
   expect(stdout).toMatch(/topics\/one.*topics\/three.*topics\/two/s);
   expect((await cloud.report('drift playbook.yaml --grants')).diagnostics).toHaveLength(3);
 });

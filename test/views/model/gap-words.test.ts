@@ -41,6 +41,7 @@ const LIMITS: Readonly<Record<GapReason, string | null>> = {
   unread_policies: null,
   unread_references: null,
   unread_catalogues: 'whether a, b exist',
+  public_access: 'public access to a, b (read refused)',
   unsearched_grants: 'grants on 2 Yandex resources (IAM bindings of buckets a, b)',
   unknown_agents: 'grants of 2 service agents (a, b)',
   authoritative_steps: 'authoritative steps of a, b (give the playbooks)',

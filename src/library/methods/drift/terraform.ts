@@ -64,6 +64,5 @@ function checkUsage(call: Call): void {
     const detail = `--from-terraform compares the cloud with Terraform's states, so it takes no ${word}.`;
     throw failure('USAGE', detail, 'check the states in one run, and your stacks in another');
   }
-  const ofLog = flags.grants ? [] : (['eventlog', 'readEventlogs', 'skipInvalid'] as const);
-  warnOfPlaybookFlags(call, 'with --from-terraform', ...ofLog);
+  warnOfPlaybookFlags(call, 'with --from-terraform');
 }

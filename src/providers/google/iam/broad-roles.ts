@@ -11,6 +11,13 @@ const BROAD: ReadonlySet<string> = new Set(
 /** An access list names the project's owners by default, who gain nothing by it. */
 const OF_PROJECT = /^project-?owners/i;
 
+export const isCustomRole = (role: string) => /^(projects|organizations)\/[^/]+\/roles\//.test(role);
+
+/** The same test as that of policy-setters.json, for a custom role's permissions. */
+export function setsPolicies(permissions: readonly string[]): boolean {
+  return permissions.some((one) => one.endsWith('.setIamPolicy') && one !== 'storage.objects.setIamPolicy');
+}
+
 export function withBreadth(grant: FieldGrant): FieldGrant {
   const { role, member } = grant;
   const isBroad = BROAD.has(role) || (role === 'OWNER' && !OF_PROJECT.test(member));

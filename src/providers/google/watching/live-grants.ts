@@ -60,12 +60,13 @@ function undeclaredAudits(resource: string, policy: JsonObject, { resources }: P
   });
 }
 
-/** Throws ReadFailed if the policy is malformed. */
+/** Throws ReadFailed if the policy is malformed. Judging a grant may take a read, so it skips those not asked for. */
 export async function liveGrantsIn(
   resource: string,
   policy: JsonObject,
   query: PolicyQuery,
   reads: Reads,
+  isAskedFor: (grant: Grant) => boolean = () => true,
 ): Promise<readonly LiveGrant[]> {
   const grants = grantsIn(resource, { kind: 'ok', value: policy });
   const names = await otherNames(resource, query, reads);
@@ -91,7 +92,7 @@ export async function liveGrantsIn(
       isLikeAgent: kept === null && isNamedLikeAgent(member),
     };
   };
-  const isUndeclared = (grant: Grant) => !declared.has(grantKey(grant));
+  const isUndeclared = (grant: Grant) => isAskedFor(grant) && !declared.has(grantKey(grant));
   const judged = grants
     .filter(isUndeclared)
     .map(async (grant) => entry(grant, await whyKept(grant, { reads, now: query.now, project })));

@@ -1,6 +1,7 @@
+import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { FoundGrants } from '../../../core/documents/reports.ts';
+import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import { grantName } from '../../../core/news/nightly-report.ts';
@@ -16,9 +17,11 @@ import {
 } from '../../watcher-port.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
+import { isCustomRole, setsPolicies } from '../iam/broad-roles.ts';
 import { isSameProject, KEPT } from '../iam/google-managed-grants.ts';
+import { EVERYBODY } from '../iam/grants-in-fields.ts';
 import { memberMatcher } from '../iam/members.ts';
-import { grantKey } from '../iam/policy.ts';
+import { type Grant, grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { projectOfAgent } from '../iam/service-agents.ts';
 import { idOf, projectIdOf } from '../names.ts';
@@ -40,10 +43,13 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const withProjectId = (name: string) =>
     name.replace(/(?<=(?:^|\/)projects\/)\d+(?=\/|$)/, (number) => projectIdOf(number, (id) => urns.get(id) ?? []));
   const covered = new Set<string>();
+  const ofEntries = new Set<string | null>();
   for (const { provider, resourceType, lastDesired } of request.all.owned.values()) {
-    if (provider !== 'google' || !definitionOf(resourceType, '')?.traits?.isGrant) continue;
+    const { isGrant, accessIn, accessList } = (provider === 'google' && definitionOf(resourceType, '')?.traits) || {};
     const desired = objectOf(lastDesired);
-    covered.add(`${withProjectId(textAt(desired, 'resource'))} ${grantKey(grantOf(desired))}`);
+    if (isGrant) covered.add(`${withProjectId(textAt(desired, 'resource'))} ${grantKey(grantOf(desired))}`);
+    // The policy also shows an entry of a bucket's ACL that has a step of its own.
+    else if (accessList === undefined) for (const { urn } of accessIn?.(desired) ?? []) ofEntries.add(urn);
   }
   const policies = new Map<string, Policy>();
   for (const resource of request.leftOutPolicies ?? [])
@@ -60,7 +66,12 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
       stack: holder?.stack ?? owned.stack,
     });
   }
-  const homes = await homePolicies(request.mine, [...policies.keys()], withProjectId, reads);
+  const homes = await homePolicies(
+    request.isOnlyPublic ? [] : request.mine,
+    [...policies.keys()],
+    withProjectId,
+    reads,
+  );
   const isDue = ({ resource }: Policy) => request.alreadyRead?.has(resource) !== true;
   const sorted = [...policies.values(), ...homes.policies]
     .filter(isDue)
@@ -74,14 +85,15 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   );
   const urnsOf = (id: string) => urns.get(id) ?? [];
   const query = { now: request.now ?? Date.now(), resources, granted, memberships, urnsOf };
-  const ofPolicies = await mapSome(sorted, (policy) => liveGrants(policy, query, reads));
+  const isAskedFor = ({ member }: Grant) => !request.isOnlyPublic || EVERYBODY.includes(member);
+  const ofPolicies = await mapSome(sorted, (policy) => liveGrants(policy, query, reads, isAskedFor));
   const results = [
     ...ofPolicies,
     ...(await mapSome(groupsOf(request.mine).filter(isDue), (group) => membersOf(group, query, reads))),
   ];
   const isRecorded = (grant: LiveGrant) =>
     covered.has(`${grant.desired['resource']} ${grantKey(grantOf(grant.desired))}`) ||
-    [grant.urn, ...grant.aliases].some((urn) => request.all.owned.has(urn));
+    [grant.urn, ...grant.aliases].some((urn) => request.all.owned.has(urn) || ofEntries.has(urn));
   const isNamed = memberMatcher(request.leaveOut ?? []);
   const whyLeftOut = ({ kept, isFinding, desired }: LiveGrant) => {
     if (request.includesKept) return null;
@@ -99,8 +111,11 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   );
   const ofProjects = ofPolicies.filter(({ policy }) => PROJECT.test(policy.resource));
   const byProject = new Map(ofProjects.map(({ policy, grants }) => [idOf(policy.resource), grants]));
+  const { grants: findings, leftOut } = leftOutGrants([...reasons.keys()], (grant) => reasons.get(grant) ?? null);
   return {
-    ...leftOutGrants([...reasons.keys()], (grant) => reasons.get(grant) ?? null),
+    grants: await mapSome(findings, (grant) => withCustomPower(grant, reads)),
+    leftOut,
+    unjudged: results.flatMap(({ unjudged = [] }) => unjudged),
     agents: [...reasons].flatMap(([grant, why]) => (why === KEPT.agents ? asAgent(grant) : [])),
     knownProjects: knownProjects(owned, byProject, reads),
     exemptions: ofPolicies.flatMap(({ policy: { resource, stack }, live = {} }) =>
@@ -112,6 +127,14 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     searched: results.flatMap(({ searched }) => searched ?? []),
     diagnostics: [...results, homes].flatMap(({ diagnostics }) => diagnostics),
   };
+}
+
+/** A custom role's name does not tell whether its holders can grant roles. One that can't be read stays ordinary. */
+async function withCustomPower(grant: UncoveredGrant, reads: Reads): Promise<UncoveredGrant> {
+  const { role, member, isPublic } = grant;
+  if (!isCustomRole(role) || isPublic || isDeletedMember(member)) return grant;
+  const permissions = await (await import('../iam/roles.ts')).customPermissions(role, reads);
+  return setsPolicies(permissions ?? []) ? { ...grant, administers: true } : grant;
 }
 
 function asAgent({ urn, member }: FoundGrants['grants'][number]): NonNullable<FoundGrants['agents']> {
@@ -130,7 +153,7 @@ interface Policy {
   readonly isHome?: boolean;
 }
 
-interface PolicyRead extends Pick<FoundGrants, 'searched' | 'diagnostics'> {
+interface PolicyRead extends Pick<FoundGrants, 'searched' | 'unjudged' | 'diagnostics'> {
   readonly policy: Policy;
   readonly grants: readonly LiveGrant[];
   readonly live?: JsonObject;
@@ -210,20 +233,30 @@ async function membersOf(policy: Policy, query: PolicyQuery, reads: Reads): Prom
   return { policy, grants, searched: [{ name, group, members, isGone }], diagnostics: [] };
 }
 
-async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Promise<PolicyRead> {
+async function liveGrants(
+  policy: Policy,
+  query: PolicyQuery,
+  reads: Reads,
+  isAskedFor: (grant: Grant) => boolean,
+): Promise<PolicyRead> {
   const { resource, isRequired, isHome = false } = policy;
   const answer = await readPolicy(resource, reads);
   // `drift` reports a resource that is gone.
   const isMissing = answer.kind === 'failed' && answer.status === 404;
   if (isMissing && !isRequired && !isHome) return { policy, grants: [], diagnostics: [] };
   const read =
-    answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
+    answer.kind === 'failed'
+      ? answer
+      : await discovery(() => liveGrantsIn(resource, answer.value, query, reads, isAskedFor));
   // `read` lacks the grants that a resource's own fields declare.
   const isUnknown = unknownBeside(() => grantsIn(resource, answer).map((grant) => grantAsFact(grant).urn), query);
   const isGone = (urn: string) => resourceOfBinding(urn) === resource && isUnknown(urn);
   const searched = [{ name: resource, isHome, isGone }];
-  if (read.kind !== 'failed')
-    return { policy, live: valueOr(answer, {}), grants: read.found, searched, diagnostics: [] };
+  if (read.kind !== 'failed') {
+    const skipped = grantsIn(resource, answer).filter((grant) => !isAskedFor(grant));
+    const unjudged = skipped.flatMap((grant) => [grantAsFact(grant).urn, grantName(grant)]);
+    return { policy, live: valueOr(answer, {}), grants: read.found, searched, unjudged, diagnostics: [] };
+  }
   return {
     policy,
     grants: [],

@@ -3,8 +3,8 @@ import type { Reads } from '../read-kit/cached-reads.ts';
 import { LOG_READER_ROLE } from '../services/logging/activity-log.ts';
 
 /**
- * Its code is loaded only under `--who`, `--unmanaged`, `--grants` and `--plan-destroy`. The searches for grants go on
- * with the `latest` reads, so that a run reads each policy once.
+ * Its code is loaded only when it is asked. The searches for grants go on with the `latest` reads, so that a run reads
+ * each policy once.
  */
 export function googleWatcher(open: () => Reads, latest: () => Reads): Watcher {
   return {

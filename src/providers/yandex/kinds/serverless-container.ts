@@ -90,7 +90,7 @@ export const serverlessContainer = defineKind({
     commands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, deploy(change)] : update),
     notes: deploymentNotes,
   },
-  traits: { lastingUses: LASTING_SECRETS, deploys: { variables: ['environment'] } },
+  traits: { isOpenedByGrant: true, lastingUses: LASTING_SECRETS, deploys: { variables: ['environment'] } },
   row: z.object({ ...base, status: z.optional(word), url: freeText }),
   live: ({ description, status, url }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),

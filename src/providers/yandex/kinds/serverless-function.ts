@@ -104,6 +104,7 @@ export const serverlessFunction = defineKind({
     notes: versionNotes,
   },
   traits: {
+    isOpenedByGrant: true,
     deploys: { variables: ['environment'] },
     restrictedFields: ['environment'],
     lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add the tag to "tags", or remove it from that version.`,

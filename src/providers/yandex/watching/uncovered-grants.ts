@@ -40,20 +40,22 @@ export function grantKind(): ChildKind {
 }
 
 export async function findUncoveredGrants(reads: Reads, query: GrantsQuery): Promise<FoundGrants> {
-  const { mine, all, leaveOut, leftOutPolicies = [], ofOtherReaders = [], alreadyRead } = query;
+  const { mine, all, leaveOut, leftOutPolicies = [], ofOtherReaders = [], alreadyRead, isOnlyPublic } = query;
   const named = policiesOf(mine, leftOutPolicies);
   const others = new Set([...named, ...policiesOf(ofOtherReaders, [])].map(({ parent }) => nameOf(parent)));
   const homes = homePolicy(mine, reads.yc.settings.folderId).filter(({ parent }) => !others.has(nameOf(parent)));
-  const due = [...named, ...homes].filter(({ parent }) => alreadyRead?.has(nameOf(parent)) !== true);
+  const due = [...named, ...(isOnlyPublic ? [] : homes)].filter(
+    ({ parent }) => alreadyRead?.has(nameOf(parent)) !== true,
+  );
   const covered = new Set([...all.owned.values()].map(({ resourceId }) => resourceId));
   const isLeftOut = (member: string) => leaveOut?.some((pattern) => matchesPattern(pattern, member)) ?? false;
   const results = await Promise.all(due.map((policy) => liveGrants(policy, reads, covered)));
   const isUnsearched = (owned: Owned) => findKind(owned.resourceType)?.child === undefined && asParent(owned) === null;
+  const unowned = results.flatMap(({ grants }) => grants);
+  const isAskedFor = ({ isPublic }: UncoveredGrant) => isPublic || !isOnlyPublic;
   return {
-    ...leftOutGrants(
-      results.flatMap(({ grants }) => grants),
-      ({ member }) => (isLeftOut(member) ? LEFT_OUT_MEMBERS : null),
-    ),
+    ...leftOutGrants(unowned.filter(isAskedFor), ({ member }) => (isLeftOut(member) ? LEFT_OUT_MEMBERS : null)),
+    unjudged: unowned.filter((grant) => !isAskedFor(grant)).flatMap((grant) => [grant.urn, grantName(grant)]),
     sighted: results.flatMap(({ sighted = [] }) => sighted),
     searched: results.flatMap(({ searched = [] }) => searched),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),

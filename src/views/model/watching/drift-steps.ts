@@ -17,7 +17,14 @@ import { count, escapeText } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
 import { namedText } from '../resource-names.ts';
 import type { ResourceNames } from '../view.ts';
-import { acceptGrantsSteps, grantIgnores, ignoreLine, ignoreSteps, revokeGrantsSteps } from './ignore-entries.ts';
+import {
+  acceptGrantsSteps,
+  grantIgnores,
+  ignoreLine,
+  ignoreSteps,
+  keepPublicSteps,
+  revokeGrantsSteps,
+} from './ignore-entries.ts';
 import { restoreFirst } from './terraform-drift.ts';
 
 /** A whole plan would also undo changes, so only a report without an undo has `create`. */
@@ -50,6 +57,7 @@ export function driftSteps(report: DriftReport, ways: WaysOut | null, names?: Re
     ...(ways === null ? [] : commandSteps(report, ways, names)),
     ...leavingSteps(variables.filter(({ key }) => key !== 'ignore')),
     ...revokeGrantsSteps(report.grants ?? [], report.unallowed),
+    ...keepPublicSteps(report.grants ?? []),
     ...(toIgnore.length === 0 ? acceptGrantsSteps(report) : ignoringSteps(toIgnore, report)),
   ];
 }

@@ -82,6 +82,18 @@ export function revokeGrantsSteps(
   ].map((label) => ({ label }));
 }
 
+const GRANT_STEPS: Readonly<Record<CloudName, string>> = {
+  google: 'google.iam.bindings.ensure',
+  yandex: 'yandex.iam.grant.ensure',
+};
+
+/** A public grant gets no entry of `ignore`, and may still be meant. */
+export function keepPublicSteps(grants: readonly UncoveredGrant[]): readonly NextStep[] {
+  return Object.entries(GRANT_STEPS)
+    .filter(([cloud]) => grants.some(({ urn, isPublic }) => isPublic && urn.startsWith(`${cloud}:`)))
+    .map(([, action]) => ({ label: `To keep a public grant, declare it in a ${action} step, and apply.` }));
+}
+
 export function acceptGrantsSteps({
   grants = [],
   unallowed,

@@ -59,7 +59,7 @@ test.each(FORGES)(
       const orphans = await night('orphans');
       if (sent(cloud, 'entries:list') > 0) searched.push(day);
       const drift = await night();
-      expect([day, drift.code, orphans.code]).toEqual([day, 0, 0]);
+      expect([day, drift.code, orphans.code]).toEqual([day, day === 15 ? 4 : 0, 0]);
       if (drift.told.length + orphans.told.length > 0) told[day] = [...drift.told, ...orphans.told];
     }
     expect(told).toEqual({
@@ -141,14 +141,14 @@ test('an issue lists 500 long names with their author', async () => {
   expect([...ids, 'by someone@'].filter((words) => !body.includes(words)).length).toBe(0);
 });
 
-test('an unread policy keeps the issue of its grant open', async () => {
+test('a refused policy fails the job, and keeps the issue of its grant open', async () => {
   const cloud = await shop();
   const { forge, night, log } = await openNights('gitlab', cloud);
   await byHand(cloud, 'bob', `PUT ${BUCKET}/iam`, PUBLIC);
   await night();
   expect(log()).not.toContain('Incomplete');
   cloud.deny('acme-files/iam');
-  expect(await night()).toEqual(QUIET);
+  expect(await night()).toEqual({ code: 4, told: [] });
   expect(log()).toMatch(/^warning: The grants of 1 resource .* could not be read\.\n.*Nothing new\. Incomplete\./m);
   expect(forge.issues).toMatchObject([{ isOpen: true, body: expect.stringContaining('allUsers') }]);
 });

@@ -62,6 +62,39 @@ test('the watcher may read a stray of each kind known in depth, with and without
   expect(new Set(orphans.unmanaged.map(({ kind }: { kind: string }) => kind)).size).toBeGreaterThan(55);
   refuseSearch(cloud);
   expect((await night(cloud)).denied).toEqual([]);
+
+  // If a stack owns them, one refused policy would fail the nightly job. This pipeline has no role above its projects.
+  const line = 'drift strays.yaml --eventlog strays.jsonl --grants --format json';
+  const { stdout } = await cloud.run(line.split(' '), {
+    INFRA_TEST_TOKEN: 'watcher',
+    VPN_SECRET: 'a-secret-of-this-test',
+  });
+  const { summary, diagnostics } = JSON.parse(stdout);
+  expect(summary.in_sync).toBeGreaterThan(55);
+  const refused = diagnostics.filter(({ code }: { code: string }) => code === 'PERMISSION_DENIED');
+  expect(refused.filter(({ urn }: { urn: string }) => !/organizations\/|customers\/|tagValues/.test(urn))).toEqual([]);
+});
+
+test("the watcher's plain drift may read who can use the stack's resources", SLOW, async () => {
+  const at = `${SHOP}/locations/europe-west1`;
+  const tokens = { [TOKEN]: PERSON, watcher: accountOf('watch') };
+  const cloud = await openCloudInside({ tokens, seed: { projects: [{ projectId: 'acme-shop', parent: ORG }] } });
+  const source = { storageSource: { bucket: 'acme-files', object: 'v1.zip' } };
+  cloud.declare([
+    google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', location: 'EU' }),
+    google('web', 'run.services.ensure', { name: `${at}/services/web`, template: { containers: [{ image: 'web' }] } }),
+    google('hook', 'cloudfunctions.functions.ensure', {
+      name: `${at}/functions/hook`,
+      buildConfig: { runtime: 'nodejs22', source },
+    }),
+    google('images', 'artifactregistry.repositories.ensure', { name: `${at}/repositories/images`, format: 'DOCKER' }),
+  ]);
+  await bootstrap(cloud);
+  await apply(cloud, '--stack prod');
+  cloud.resetRequests();
+  const { code, stdout } = await cloud.run(['drift', '--stack', 'prod'], { INFRA_TEST_TOKEN: 'watcher' });
+  const policyReads = cloud.emulator.requests.filter(({ path }) => /(\/iam|:getIamPolicy)$/.test(path));
+  expect([code, policyReads.map(({ status }) => status)], stdout).toEqual([0, [200, 200, 200, 200, 200]]);
 });
 
 test.each([

@@ -115,6 +115,7 @@ test("the fake yc allows each job's commands to its roles, for every kind", { ti
   expect(deniedTo(['editor'])).not.toEqual([]);
   for (const [line, roles] of [
     ['plan', plan],
+    ['drift', watch],
     ['drift --grants', watch],
     ['orphans --unmanaged', watch],
   ]) {

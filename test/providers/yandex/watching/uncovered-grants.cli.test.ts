@@ -47,7 +47,7 @@ describe('--grants', () => {
     cloud.fake.addFaults({ match: 'lockbox secret list-access-bindings', action: DENIED });
     const { code, not_checked } = await reportWithText(cloud, `${verb} --grants`);
     expect([code, not_checked.map(({ reason }: { reason: string }) => reason).sort()]).toEqual([
-      0,
+      verb === 'drift' ? 4 : 0,
       ['unread_policies', 'unsearched_grants'],
     ]);
   });

@@ -28,6 +28,7 @@ export const refinement = [
   refine('artifactregistry.repositories', {
     noun: 'artifact repository',
     summary: '{format}, {sizeBytes:gb} GB',
+    traits: { isOpenedByGrant: true },
     // A repository with the name of a Container Registry host serves that host's images.
     addresses: (live) => {
       const [, project, host] = /^projects\/([^/]+)\/.*\/((?:\w+\.)?gcr\.io)$/.exec(textAt(live, 'name')) ?? [];

@@ -58,6 +58,7 @@ const CPU: Derivation = {
 
 export const refinement = refine('cloudfunctions.functions', {
   summary: '{buildConfig.runtime}',
+  traits: { isOpenedByGrant: true },
   changes: {
     knownInDepth: true,
     uncertain: within('eventTrigger', ['eventType', 'triggerRegion']),

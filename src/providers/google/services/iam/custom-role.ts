@@ -4,6 +4,7 @@ import { displayObject, listOf, textAt } from '../../../../core/values/value.ts'
 import { isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
+import { setsPolicies } from '../../iam/broad-roles.ts';
 import { lastId } from '../../tables/names.ts';
 
 /** A disabled role gives nothing, so enabling it gives all its permissions. */
@@ -43,6 +44,9 @@ export const refinement = refine('iam.roles', {
   },
   dangers: { includedPermissions: GAINED_PERMISSIONS },
   accessEffect,
+  traits: {
+    broadRole: (role) => (setsPolicies(listOf(role['includedPermissions']).map(String)) ? textAt(role, 'name') : null),
+  },
   deletion: { retention: { days: 7, undelete: true } },
   import: {
     // Without a parent, the list has Google's predefined roles.

@@ -59,6 +59,7 @@ const INGRESS = [restricts(...CLOSED), loosens('public-access', CLOSED)];
 
 const runService = refine('run.services', {
   summary: '{template.containers.0.image:id}',
+  traits: { isOpenedByGrant: true },
   changes: { knownInDepth: true },
   compare: {
     same: {

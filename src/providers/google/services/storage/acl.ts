@@ -1,4 +1,4 @@
-import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { listingAccess } from '../cloudresourcemanager/access-lists.ts';
 
 const HOST = '//storage.googleapis.com/';
@@ -10,6 +10,18 @@ export function grantOfAcl(element: Json) {
   const named = textAt(entry, 'entity').replace(/^(user|group|domain)-/, '$1:');
   const member = named.replace(/^user:(?=.*\.gserviceaccount\.com$)/, 'serviceAccount:');
   return { role: `roles/storage.legacyBucket${ACL_ROLES[textAt(entry, 'role')]}`, member, condition: null };
+}
+
+const PUBLIC_ENTRIES: ReadonlyMap<Json | undefined, JsonObject> = new Map([
+  ['publicRead', { entity: 'allUsers', role: 'READER' }],
+  ['publicReadWrite', { entity: 'allUsers', role: 'WRITER' }],
+  ['authenticatedRead', { entity: 'allAuthenticatedUsers', role: 'READER' }],
+]);
+
+/** A predefined ACL stands for entries of the list. */
+export function withPredefined(fields: JsonObject, list: string, predefined: Json | undefined): JsonObject {
+  const entry = PUBLIC_ENTRIES.get(predefined);
+  return entry === undefined ? fields : { ...fields, [list]: [...listOf(fields[list]), entry] };
 }
 
 export const LISTS_ACL = listingAccess('acl', HOST, grantOfAcl);

@@ -1,7 +1,7 @@
 import { valueAt } from '../../../../core/value-paths.ts';
-import { listOf } from '../../../../core/values/value.ts';
+import { listOf, objectOf } from '../../../../core/values/value.ts';
 import type { AuditEntry, AuditNames } from '../../definition/audit-names.ts';
-import { grantOfAcl } from './acl.ts';
+import { grantOfAcl, withPredefined } from './acl.ts';
 
 /** The create is logged under the project, and only its response names the key. */
 function newHmacKey({ method, project, payload }: AuditEntry): string | undefined {
@@ -21,5 +21,6 @@ export const auditNames: AuditNames = {
   rolesInFields: /^roles\/storage\.legacy/,
   nameOfAsset: ({ name, type }) => (type.endsWith('/Bucket') ? `b/${name}` : name),
   contents: ['storage.buckets.objects'],
-  grantsOfFields: ({ acl }) => listOf(acl).map(grantOfAcl),
+  grantsOfFields: (fields) =>
+    listOf(withPredefined(fields, 'acl', objectOf(fields['@options'])['predefinedAcl'])['acl']).map(grantOfAcl),
 };

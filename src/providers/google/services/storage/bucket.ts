@@ -128,7 +128,7 @@ export const refinement = refine('storage.buckets', {
     defaultEventBasedHold: protects(),
     'ipFilter.publicNetworkSource.allowedIpCidrRanges': opensToInternet(),
   },
-  traits: LISTS_ACL,
+  traits: { ...LISTS_ACL, isOpenedByGrant: true },
   grants: { lists: ['acl', 'defaultObjectAcl'], member: ['entity', 'domain'] },
   deletion: {
     holdsData: true,

@@ -56,7 +56,7 @@ describe('a member who joined by hand', () => {
     const cloud = await openGroups([group('admins')]);
     cloud.deny('/memberships');
     expect(codesOf((await driftDocument(cloud, 'playbook.yaml', '--grants')).document.diagnostics)).toEqual([
-      'GRANTS_UNCHECKED',
+      'PERMISSION_DENIED',
     ]);
     cloud.declare([group('admins', ONLY)]);
     expect(changes(await cloud.plan())).toEqual(['blocked admins']);
