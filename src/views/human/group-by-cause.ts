@@ -2,6 +2,7 @@
 // without that name.
 import { hintText, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, detailText, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
+import { isOfUnreadPolicy } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { memberOf } from '../../core/values/value.ts';
@@ -111,12 +112,14 @@ function withSharedOnce(view: View, isOfMany: (item: Entry, one: Diagnostic) => 
   return { ...view, sections, diagnostics: [...view.diagnostics, ...moved] };
 }
 
-/** One warning for the policies that one cause hides. Each kind has a permission of its own, but one role has them all. */
+/** One message for the policies that one cause hides. Each kind has a permission of its own, but one role has them all. */
 export function withUncheckedGrantsOnce(view: View): View {
   const placeOf = ({ unread }: Diagnostic) => unread?.grantsOn ?? '';
   const causeOf = (one: Diagnostic) =>
-    one.unread?.isDenied ? 'denied' : withoutNames(diagnosticKey(one).replaceAll(placeOf(one), ''), [placeOf(one)]);
-  const unchecked = view.diagnostics.filter((one) => one.code === 'GRANTS_UNCHECKED' && placeOf(one) !== '');
+    one.unread?.isDenied
+      ? `${one.code} denied`
+      : withoutNames(diagnosticKey(one).replaceAll(placeOf(one), ''), [placeOf(one)]);
+  const unchecked = view.diagnostics.filter((one) => isOfUnreadPolicy(one) && placeOf(one) !== '');
   const groups = [...groupBy(unchecked, causeOf).values()].filter(({ length }) => length > 1);
   const joined = groups.flatMap(([first, ...others]) => {
     if (first === undefined) return [];

@@ -56,7 +56,7 @@ test.each([403, 400])('unchecked grants with one cause share a message: %i', asy
     action: status === 403 ? refusal('pubsub.topics.getIamPolicy') : other,
   });
   const { stdout } = await cloud.drift('--grants');
-  expect(stdout.match(status === 403 ? /PERMISSION_DENIED/g : /GRANTS_UNCHECKED/g)).toHaveLength(1);
+  expect(stdout.match(status === 403 ? /error\[PERMISSION_DENIED]/g : /GRANTS_UNCHECKED/g)).toHaveLength(1);
   expect(stdout).toMatch(/topics\/one.*topics\/three.*topics\/two/s);
   expect((await cloud.report('drift playbook.yaml --grants')).diagnostics).toHaveLength(3);
 });
