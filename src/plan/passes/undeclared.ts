@@ -54,7 +54,9 @@ function resolvedResources(own: readonly StepRun[]) {
 /** A step's fact renames such an entry, which only its parent's id and its name tie to the resource. */
 function placedEntries(own: readonly StepRun[]): ReadonlySet<string> {
   const entriesWithoutId = (run: StepRun) =>
-    entriesOfStep(run).filter(({ resourceId, stack }) => resourceId === null && stack === run.stack);
+    entriesOfStep(run).filter(
+      ({ resourceId, stack, urn }) => resourceId === null && stack === run.stack && urn !== run.urn,
+    );
   const present = own.filter(({ kind, present }) => kind === 'ensure' && present === true);
   return new Set(present.flatMap(entriesWithoutId).map(({ urn }) => urn));
 }
