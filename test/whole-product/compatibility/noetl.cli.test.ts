@@ -309,7 +309,9 @@ it.concurrent("a step on another stack's resource warns; a destroy or an adoptio
   const destroy = await exec(cloud, google('f', 'cloudresourcemanager.folders.delete', input, second));
   const adopt = await exec(cloud, folder('f', input, { ...second, reconcile: 'adopt' }));
   expect([destroy.error?.code, adopt.error?.code]).toEqual(['NOT_OURS', 'NOT_OURS']);
-  const ensure = await exec(cloud, folder('f', input, { ...REAL, ...second }));
+  cloud.write({ steps: [folder('f', input, { ...REAL, ...second })] });
+  cloud.switchToNoetl();
+  const ensure = await cloud.exec();
   expectExit(ensure, 0);
   expect(ensure.stderr).toContain('warning[OTHER_STACK]');
 });

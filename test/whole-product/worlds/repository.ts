@@ -55,8 +55,9 @@ export class Repository {
     const result = this.#resultOf(this.old === 'declared' ? 'blue' : 'green');
     const outputs = place === 'needing-stack' && result !== null ? { outputs: { used: result } } : {};
     return {
-      'infra.yaml': yamlOf({ stacks: this.#stacks() }),
+      'infra.yaml': yamlOf({ exclusive: false, stacks: this.#stacks() }),
       'elsewhere.yaml': yamlOf({
+        exclusive: false,
         stacks: { ground: { playbooks: ['ground.yaml'] }, app: { playbooks: ['app.yaml'] } },
       }),
       'ground.yaml': this.#playbook('ground', this.groundSteps()),

@@ -256,7 +256,7 @@ describe('a pull request escapes nothing', () => {
   test('by turning exclusive off, which also takes the older digest out of the comment', async () => {
     const { cwd, plan, comment } = await openCompany();
     await plan();
-    edit(cwd, 'infra.yaml', 'stacks:', 'exclusive: false\nstacks:');
+    edit(cwd, 'infra.yaml', 'environments:', 'exclusive: false\nenvironments:');
     expect(await plan()).toEqual(ended(3, 'remove the line exclusive: false'));
     expect(comment()).toContain('has no plan that can be applied');
   });
