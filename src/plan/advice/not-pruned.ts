@@ -244,6 +244,7 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (rollout !== null) return `${rollout} Then prune again.`;
   if (mentions(why, 'user_until_update')) return endOfLag(why, infra('plan', PLAYBOOK, '--prune'));
   if (kind === 'needed') return hintToEndNeed(reason, context, item);
+  if (why.key === 'lacks_delete') return advice`To keep it unmanaged: ${infra('forget', step.address)}`;
   if (why.key === 'built_in_part' && catalogue.traitsOf(item.spec.resourceType).canDeleteBuiltIn)
     return advice`To delete it, write a delete step. To keep it unmanaged: ${infra('forget', step.address)}`;
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.deletion.lacksDelete(declaration)))

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../../../support/cloud/google.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, PROJECT } from '../../../../support/cloud/resources.ts';
 import { openWorkload } from '../../../../support/cloud/workloads.ts';
 import { byHand } from '../../../../support/scenes/watching.ts';
@@ -52,4 +53,20 @@ it('offers no replacement of a quota preference, which has no delete', async () 
   expect(stepAt((await cloud.plan()).plan, 'it').diagnostics[0]?.hint).toBe(
     "Keep the live value. Google can't delete this resource, so it can't be replaced. A new one needs another name. A prune then asks you to stop managing the old one.",
   );
+});
+
+it('holds a removed preference until it is forgotten, and applies the other steps', async () => {
+  const cloud = await openStrict();
+  const topic = (name: string) => google(name, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${name}` });
+  await applySteps(cloud, [topic('jobs'), ...ensure('cloudquotas.quotaPreferences', QUOTA)]);
+  cloud.write({ steps: [topic('jobs'), topic('news')], defaults: { stack: 'prod' } });
+  const { code, plan } = await cloud.plan();
+  const held = plan.steps.flatMap(({ diagnostics }) => diagnostics).find(({ code }) => code === 'NOT_PRUNED');
+  expect([code, held?.detail]).toEqual([0, expect.stringContaining('no way to delete it')]);
+  cloud.resetRequests();
+  expectExit(await cloud.apply(plan.digest), 2);
+  expect(cloud.writes).toEqual([expect.stringContaining('topics/news')]);
+  const [, urn = ''] = /infra forget (\S+)/.exec(held?.hint ?? '') ?? [];
+  expectExit(await cloud.run(['forget', urn, '--confirm', (await cloud.json('forget', urn)).digest]), 0);
+  expectExit(await cloud.run(['plan', 'playbook.yaml', '--detailed-exitcode']), 0);
 });
