@@ -62,10 +62,10 @@ export interface LifecycleProvider extends CloudProvider {
   /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
   checkSecrets(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
   /**
-   * Whether the run's own identity is this member of a grant, or belongs to it. `unlikely` is for a person, if nothing
-   * shows whose credential the run has. It may cost a read, so ask only about a grant that the plan removes.
+   * Whether the run's own identity may be this member of a grant, or belong to it. True if nothing shows whose credential
+   * the run has. It may cost a read, so ask only about a grant that the plan removes.
    */
-  isCaller(member: string): Promise<'maybe' | 'unlikely' | 'no'>;
+  mayBeCaller(member: string): Promise<boolean>;
   /** Only for clouds that can say whether they would take a write. */
   readonly preflight?: CheckWrites;
   /** Only for clouds that can test a permission. */

@@ -1,5 +1,5 @@
 // A stack may hold the very role with which its pipeline works. If that grant went first, the remaining deletes would
-// fail, and the pipeline could not even try again. A removed member's grant, by contrast, must go at once.
+// fail, and the pipeline could not even try again. A grant that is known to be somebody else's goes at once.
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import { objectOf } from '../../core/values/value.ts';
@@ -15,9 +15,9 @@ import { PlannedRemovals, resourceOfStep } from './steps-that-remove.ts';
  * Makes each removal of a grant that the run may be using wait until the other deletes inside the grant's container
  * have ended, whether or not they succeed. It does not wait for a delete that waits for it. No digest covers this order.
  */
-export async function awaitDeletesInScope({ ownership, prepared }: Planning, graph: StepGraph): Promise<void> {
+export async function awaitDeletesInScope({ ownership }: Planning, graph: StepGraph): Promise<void> {
   const deletes = graph.runs.filter((run) => run.change === 'delete' && hasPendingWrite(run));
-  const own = await callersAmong(deletes, prepared.verb === 'destroy');
+  const own = await callersAmong(deletes);
   if (own.length === 0) return;
   const inside = deletesByContainer(ownership, deletes);
   for (const { grants, container } of widestFirst(ownership, own)) {
@@ -43,26 +43,22 @@ export async function revokedFirst(context: Planning, writes: readonly StepRun[]
     context,
     writes.filter(({ item, owned }) => item.isPruned && owned !== undefined),
   );
-  const own = new Set(await callersAmong(removals, false));
+  const own = new Set(await callersAmong(removals));
   const goesFirst = (run: StepRun) => !own.has(run) || pruned.usedBy(resourceOfStep(run), ['reference']).length > 0;
   return removals.filter(goesFirst).map(({ address }) => address);
 }
 
-async function callersAmong(removals: readonly StepRun[], isDestroy: boolean): Promise<readonly StepRun[]> {
-  const answers = await Promise.all(removals.map((run) => mayBeCallers(run, isDestroy)));
+async function callersAmong(removals: readonly StepRun[]): Promise<readonly StepRun[]> {
+  const answers = await Promise.all(removals.map(mayBeCallers));
   return removals.filter((_, at) => answers[at]);
 }
 
-/**
- * Whether the step removes a grant that the run itself may be using. In a destroy that includes a person's grant,
- * unless the caller is known to be somebody else.
- */
-async function mayBeCallers(run: StepRun, isDestroy: boolean): Promise<boolean> {
+/** Whether the step removes a grant that the run itself may be using. */
+async function mayBeCallers(run: StepRun): Promise<boolean> {
   const { item, provider } = run;
   if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;
   const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(resourceOfStep(run).lastDesired));
-  const answer = grant && (await provider?.isCaller(grant.member));
-  return answer === 'maybe' || (answer === 'unlikely' && isDestroy);
+  return grant !== undefined && (await provider?.mayBeCaller(grant.member)) === true;
 }
 
 /** The grants by container. An outer container comes first, so that its grants wait for those of the inner ones. */

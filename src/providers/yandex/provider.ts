@@ -101,11 +101,9 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
     callsBeforeSend: true,
-    isCaller: async (member) => {
-      if (!isPerson(member)) return 'maybe';
-      const id = await caller();
-      if (id === undefined) return 'unlikely';
-      return member.endsWith(`:${id}`) ? 'maybe' : 'no';
+    mayBeCaller: async (member) => {
+      const id = isPerson(member) ? await caller() : undefined;
+      return id === undefined || member.endsWith(`:${id}`);
     },
     write: (operations, hooks) =>
       Promise.all(

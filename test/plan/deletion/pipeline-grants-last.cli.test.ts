@@ -1,13 +1,12 @@
 // A stack may hold the role with which its pipeline works. That grant goes after the deletes that may need it.
 import { describe, expect, it } from 'vitest';
 import { PERSON } from '../../../src/emulator/yc/world/access.ts';
-import { isCaller } from '../../../src/providers/google/iam/own-grants.ts';
+import { mayBeCaller } from '../../../src/providers/google/iam/own-grants.ts';
 import { type Cloud, expectExit, ORG } from '../../support/cloud/google.ts';
 import { confirmed } from '../../support/cloud/ownership.ts';
 import { google, grant, type Step } from '../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/cloud/resources.ts';
 import { FOLDER } from '../../support/cloud/yandex.ts';
-import { heldClock, until } from '../../support/time-limits.ts';
 import * as yandex from '../../support/yandex-services/steps.ts';
 
 const PIPELINE = 'serviceAccount:ci@acme-admin.iam.gserviceaccount.com';
@@ -43,11 +42,14 @@ const WAYS = {
 const written = (cloud: Cloud) => cloud.writes.map((request) => request.split('/').at(-2));
 
 describe.each(Object.entries(WAYS))('%s', (_way, remove) => {
-  it.each([PIPELINE, 'group:deployers@acme.example'])('removes the grants of %s last, outwards', async (member) => {
-    const cloud = await openNetworkWith(onOrganization(member), onProject(member));
-    expectExit(await remove(cloud), 0);
-    expect(written(cloud)).toEqual(['subnetworks', 'networks', 'projects', 'organizations']);
-  });
+  it.each([PIPELINE, 'group:deployers@acme.example', 'user:ann@acme.example'])(
+    'removes the grants of %s last, outwards',
+    async (member) => {
+      const cloud = await openNetworkWith(onOrganization(member), onProject(member));
+      expectExit(await remove(cloud), 0);
+      expect(written(cloud)).toEqual(['subnetworks', 'networks', 'projects', 'organizations']);
+    },
+  );
 });
 
 it('removes the role of a pipeline last if an authoritative step takes it away', async () => {
@@ -64,26 +66,13 @@ it('removes the role of a pipeline last if an authoritative step takes it away',
   expect(cloud.membersOf(PROJECT, 'roles/compute.admin')).toEqual([LEAVER]);
 });
 
-it("removes a leaver's grant without waiting", async () => {
-  const clock = heldClock();
-  const cloud = await openProject(0, clock);
-  await applySteps(cloud, [onProject(LEAVER), ...RESOURCES]);
-  cloud.resetRequests();
-  cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'delay', delayMs: 1 } });
-  const pruning = WAYS['--prune'](cloud);
-  await until(() => written(cloud).includes('projects'), 'the grant goes while the subnet is still there');
-  clock.release();
-  expectExit(await pruning, 0);
-  expect(written(cloud).at(-1)).toBe('networks');
-});
-
-it("removes a leaver's grant although a failed delete stops the run", async () => {
+it("removes a leaver's grant although a delete that it waits for fails", async () => {
   const cloud = await openNetworkWith(onProject(LEAVER));
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
   cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'respond', status: 400, body } });
   cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
   const { plan } = await cloud.plan('--prune');
-  expectExit(await cloud.apply(plan.digest, '--prune', '--fail-fast'), 7);
+  expectExit(await cloud.apply(plan.digest, '--prune'), 7);
   expect(cloud.membersOf(PROJECT, 'roles/compute.admin')).toEqual([]);
 });
 
@@ -136,22 +125,22 @@ describe('a prune under a yc profile', () => {
     expect(await pruned(subject, { ...STAYING, ...editor(subject) })).toEqual({ asked: 0, isLast: false });
   });
 
-  it('still revokes if yc has no whoami', async () => {
+  it('revokes last if yc has no whoami', async () => {
     const knobs = { services: { unknownCommand: 'iam whoami' } };
-    expect(await pruned('userAccount:ajeleaver00000000001', STAYING, knobs)).toMatchObject({ isLast: false });
+    expect(await pruned('userAccount:ajeleaver00000000001', STAYING, knobs)).toMatchObject({ isLast: true });
   });
 });
 
 it.each([
-  [PIPELINE, { account: 'ci@acme-admin.iam.gserviceaccount.com' }, 'maybe'],
-  [PIPELINE, { account: 'other@acme-admin.iam.gserviceaccount.com' }, 'no'],
-  [PIPELINE, { isPerson: true }, 'no'],
-  [PIPELINE, {}, 'maybe'],
-  [LEAVER, { account: 'ci@acme-admin.iam.gserviceaccount.com' }, 'no'],
-  [LEAVER, { isPerson: true }, 'maybe'],
-  [LEAVER, {}, 'unlikely'],
-  ['domain:acme.example', { isPerson: true }, 'maybe'],
-  [`deleted:${PIPELINE}?uid=1`, {}, 'no'],
-])('whether %s is the caller %j: %s', (member, caller, answer) => {
-  expect(isCaller(member, caller)).toBe(answer);
+  [PIPELINE, { account: 'ci@acme-admin.iam.gserviceaccount.com' }, true],
+  [PIPELINE, { account: 'other@acme-admin.iam.gserviceaccount.com' }, false],
+  [PIPELINE, { isPerson: true }, false],
+  [PIPELINE, {}, true],
+  [LEAVER, { account: 'ci@acme-admin.iam.gserviceaccount.com' }, false],
+  [LEAVER, { isPerson: true }, true],
+  [LEAVER, {}, true],
+  ['domain:acme.example', { isPerson: true }, true],
+  [`deleted:${PIPELINE}?uid=1`, {}, false],
+])('whether %s may be the caller %j: %s', (member, caller, answer) => {
+  expect(mayBeCaller(member, caller)).toBe(answer);
 });

@@ -62,7 +62,7 @@ export class MortalProcess {
       openSession: () => provider.openSession(),
       close: () => provider.close(),
       checkSecrets: (operation, hooks) => provider.checkSecrets(operation, hooks),
-      isCaller: (member) => provider.isCaller(member),
+      mayBeCaller: (member) => provider.mayBeCaller(member),
       write: (operations, hooks) => this.#deadly('write', () => provider.write(operations, hooks)),
     };
   }

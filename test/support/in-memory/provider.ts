@@ -47,7 +47,7 @@ export class MemoryProvider implements LifecycleProvider {
   }
 
   readonly checkSecrets: LifecycleProvider['checkSecrets'] = async () => null;
-  readonly isCaller: LifecycleProvider['isCaller'] = async () => 'no';
+  readonly mayBeCaller: LifecycleProvider['mayBeCaller'] = async () => false;
 
   async checkAvailability(): Promise<ProviderStatus> {
     return { identity: this.identity, available: true, authenticated: null, errorCode: null };

@@ -9,15 +9,11 @@ interface Caller {
 }
 
 /** No request lists the members of a group or a domain, so the caller may belong to any of them. */
-export function isCaller(member: string, { account, isPerson }: Caller): 'maybe' | 'unlikely' | 'no' {
-  if (member.startsWith('deleted:')) return 'no';
-  if (member.startsWith('user:')) {
-    if (account !== undefined) return 'no';
-    return isPerson ? 'maybe' : 'unlikely';
-  }
-  if (!member.startsWith('serviceAccount:')) return 'maybe';
-  if (account === undefined) return isPerson ? 'no' : 'maybe';
-  return sameMember(member, `serviceAccount:${account}`) ? 'maybe' : 'no';
+export function mayBeCaller(member: string, { account, isPerson }: Caller): boolean {
+  if (member.startsWith('deleted:')) return false;
+  if (member.startsWith('user:')) return account === undefined;
+  if (!member.startsWith('serviceAccount:')) return true;
+  return account === undefined ? !isPerson : sameMember(member, `serviceAccount:${account}`);
 }
 
 /** `containers` are those of a grant in the policy of `resource`, nearest first. */

@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { PlannedStep } from '../../preflight.ts';
-import { isCaller } from '../iam/own-grants.ts';
+import { mayBeCaller } from '../iam/own-grants.ts';
 import { policyResource, takesGrants } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
@@ -74,7 +74,7 @@ function plannedGrant(permission: string, place: string, context: Context): Plan
     const [resource, member] = [textAt(desired, 'resource'), textAt(desired, 'member')];
     // A group's grant is nearly always for people.
     const isOurs =
-      isCaller(member, context) === 'maybe' && (context.account === undefined || member.startsWith('serviceAccount:'));
+      mayBeCaller(member, context) && (context.account === undefined || member.startsWith('serviceAccount:'));
     const reaches = resource === place || /^(folders|organizations)\//.test(resource);
     return isOurs && reaches && mayRead(textAt(desired, 'role'), permission, context.plan);
   });

@@ -8,7 +8,7 @@ import type { LifecycleProvider, ProviderIdentity, ProviderStatus } from '../../
 import type { PlacedStep, WaitingStep, WriteOperation, WriteResult } from '../../write-records.ts';
 import { actionNamed, kindOf, RULE_BOOK } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
-import { isCaller } from '../iam/own-grants.ts';
+import { mayBeCaller } from '../iam/own-grants.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
 import { CalledApis } from '../read-kit/called-apis.ts';
 import { ServiceWrite } from '../services/serviceusage/service-write.ts';
@@ -67,7 +67,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     seenPlaces,
     openRetryingSession: (step, hooks) => openGoogleSession(retryingReads(writingOf([step], { ...shared, hooks }))),
     write: (operations, hooks) => write(operations, { ...shared, hooks }, mutex),
-    isCaller: async (member) => isCaller(member, options),
+    mayBeCaller: async (member) => mayBeCaller(member, options),
     lanesOf: (step) => lanesOf(step, client),
     lockedParts,
     checkSecrets: async (operation, hooks) => {
