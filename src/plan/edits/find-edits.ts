@@ -23,8 +23,15 @@ export interface FoundEdit extends InputEdit {
   readonly isRecorded: boolean;
 }
 
+type Applied = Pick<Owned, 'lastDesired' | 'memory'>;
+
 /** The edits that lead to `desired`. `inDoubt` are the values of an update that may have arrived, as `read` may show. */
-export function editsOf(claim: Owned, desired: ValueObject, inDoubt?: Json, read?: ReadEvidence): readonly FoundEdit[] {
+export function editsOf(
+  claim: Applied,
+  desired: ValueObject,
+  inDoubt?: Json,
+  read?: ReadEvidence,
+): readonly FoundEdit[] {
   const { lastDesired } = claim;
   const unsent = editsToSend(lastDesired, claim.memory);
   const fresh = knownEdits(lastDesired, desired);

@@ -360,3 +360,36 @@ test.each(['at once', 'after recover'])('an apply %s renews the digest that a ki
   expect(await apply(place)).toEqual([expect.stringContaining('infra-spec')]);
   expect(await place.run('plan', 'playbook.yaml', '--detailed-exitcode')).toMatchObject({ code: 0 });
 });
+
+describe.each([
+  ['messageRetentionDuration', '2000s', 'google.pubsub.topics', GOOGLE],
+  ['description', 'newer', 'yandex.vpc.gateway', YANDEX],
+])("after a found resource's half-done first update, the %s that it set", (field, value, kind, defaults) => {
+  const edits = [{}, { labels: { tier: 'gold' }, [field]: value }, { labels: { tier: 'gold' } }];
+  const scene = { defaults, steps: (at: number) => [step('it', kind, { name: 'main', ...edits[at] })], sent: '' };
+
+  test.each(['at once', 'after recover'])('is named when it is removed %s', async (when) => {
+    const place = closeAfterwards(new Workplace({ hasProject: true, isInstant: true }));
+    const empty = place.moment();
+    writeVersion(place, scene, 0);
+    await apply(place);
+    const { google, yandex } = place.moment();
+    place.returnTo({ ...empty, google, yandex });
+    writeVersion(place, scene, 1);
+    const moments: Moment[] = [];
+    place.onServed = ({ kind }) => void (kind === 'write' && moments.push(place.moment()));
+    await apply(place);
+    place.stopWatching();
+    for (const moment of moments.slice(-1)) place.returnTo(moment);
+    place.wait(LONG_MS);
+    editLabelByHand(place);
+    if (when === 'after recover') expect(await place.run('recover', 'playbook.yaml')).toMatchObject({ code: 0 });
+    writeVersion(place, scene, 2);
+    const stays = defaults === GOOGLE ? `The cloud still has "${value}"` : 'The line left the playbook';
+    const named = when === 'at once' ? stays : `"?${value}"? →`;
+    expect((await plan(place)).printed).toMatch(new RegExp(`${field}: ${named}`));
+    writeVersion(place, scene, 1);
+    await apply(place);
+    expect(await place.run('drift', 'playbook.yaml', '--strict')).toMatchObject({ code: 0 });
+  });
+});
