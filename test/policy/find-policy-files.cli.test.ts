@@ -26,14 +26,14 @@ it.each([
   expect(warnings).toMatchObject(Array(times).fill({ detail: expect.stringContaining(file) }));
 });
 
-it('warns of policies in an infra.yml, which is not read', async () => {
+it('refuses policies in an infra.yml, which is not read', async () => {
   const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('logs')] });
   const output = async () => JSON.stringify(await cloud.run(['plan', 'playbook.yaml', '--offline']));
   cloud.writeText('infra.yml', 'workflow: []\n');
   expect(await output()).not.toContain('POLICY_UNUSED');
   cloud.writeText('infra.yml', 'policies: [infra/baseline]\n');
-  expect(await output()).toMatch(/POLICY_UNUSED.*infra\.yml/);
+  expect(await output()).toMatch(/error\[POLICY_UNUSED.*infra\.yml/);
 });
 
 it('lets --rules-from miss only a file called infra.yaml', async () => {

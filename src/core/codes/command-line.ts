@@ -17,7 +17,7 @@ export const COMMAND_LINE = {
   STEP_IN_OTHER_STACK: entry(
     'usage',
     'A step is in another stack than the run',
-    'You passed one stack with `--stack`, but the step or its `defaults` names a different one. When infra.yaml lists `stacks`, infra refuses this, so that a preview can never write to prod.',
+    'You passed one stack with `--stack`, but the step or its `defaults` names a different one. infra refuses this, so that a preview can never write to prod. If infra.yaml lists no `stacks`, it refuses only a plan or apply of an `infra/v1` playbook without any step in your stack, and a `destroy` that selects no steps.',
   ),
   USAGE: entry(
     'usage',
@@ -36,7 +36,7 @@ export const COMMAND_LINE = {
   ),
   CONFIG_UNUSED: warn(
     'An infra.yaml is not used',
-    "There is an infra.yaml that you may have meant, but its policies, guard and settings do not apply to this run. infra uses only the file nearest to the playbook, and looks in parent folders only inside a git repository. In a pipeline, this also warns that a stack's move to another environment takes effect only after the merge.",
+    "There is an infra.yaml that you may have meant, but its policies, guard and settings do not apply to this run. infra uses only the file nearest to the playbook, and looks in parent folders only inside a git repository. `plan`, `apply`, `destroy` and `exec` refuse to skip policies or a guard, unless a nearer file takes their place. In a pipeline, this also warns that a stack's move to another environment takes effect only after the merge.",
   ),
   STACK_UNLISTED: warn(
     'The default stack is not listed',
@@ -67,7 +67,7 @@ export const COMMAND_LINE = {
   ),
   PATTERN_UNSUPPORTED: warn(
     'A pattern has syntax that infra does not support',
-    'In `include` and `exclude`, only `*`, `?` and `**` are wildcards. Brackets match themselves, so `*.py[co]` does not match `a.pyc`. An `ignore_file` has the syntax of git, which lacks `./`, `{a,b}` and comments after a pattern.',
+    'In `include` and `exclude`, only `*`, `?` and `**` are wildcards. Brackets match themselves, so `*.py[co]` does not match `a.pyc`. If such an `exclude` lets a file through, the fileset is refused. An `ignore_file` has the syntax of git, which lacks `./`, `{a,b}` and comments after a pattern.',
   ),
   LOG_READ_ONLY: entry(
     'usage',

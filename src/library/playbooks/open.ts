@@ -22,7 +22,7 @@ import type { System } from '../system/system.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
 import { planFolders } from '../workspace/infra-folder.ts';
-import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
+import { checkUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
 import { checkCredentialNames, knownTokens } from './credential-names.ts';
 import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
@@ -47,7 +47,7 @@ export async function openPlaybook(
   const [first, ...others] = files.map(({ path }) => path);
   if (first === undefined) throw failure('USAGE', 'No playbook is given.', await missingPlaybookHint(call));
   const read = await sharedConfiguration(call, first, others);
-  await warnOfUnusedConfigs(call, read, files);
+  await checkUnusedConfigs(call, read, files);
   // An untrusted playbook gets neither environment variables nor credentials.
   const granted = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
   const openIn = async (config: Configuration, stack: string | null): Promise<LoadedPlaybook> => {
@@ -123,7 +123,7 @@ export async function openStoredPlan(
     throw failure('CONFIRM_REQUIRED', `${why} Give the playbook and its values again.`, hint);
   }
   const source = await readAgain(call, operands).catch((error: unknown) => Promise.reject(asFileOfPlan(error, stored)));
-  await warnOfUnusedConfigs(call, config, source.files);
+  await checkUnusedConfigs(call, config, source.files);
   const options = {
     ...stored.options,
     guard: mergeGuards(stored.options.guard, callerGuard(flags, config)),
@@ -169,7 +169,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, stored?: St
       ? []
       : checkCredentialNames(playbook, Object.keys(config.credentials), config.envListing.file);
     throwErrors(credentials);
-    if (stored === undefined) notices.push(...overruledByPlaybook(call, { playbook, options }));
+    if (stored === undefined) notices.push(...overruledByPlaybook(call, { playbook, options, config }));
     notices.push(...(options.offline ? offlineEmulatorNote(flags, options) : credentials));
   }
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));

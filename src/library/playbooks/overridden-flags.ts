@@ -2,21 +2,25 @@
 
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import type { Playbook, Step } from '../../core/steps/step.ts';
+import { isOfNoetl, type Playbook, type Step } from '../../core/steps/step.ts';
+import { isTargeted } from '../../ownership/identity/target-selection.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import type { VerbOptions } from '../../plan/engine-ports.ts';
 import { reconcileOf } from '../../plan/prepare/link-steps.ts';
 import type { Flags } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { withoutEffect } from '../unused-flags.ts';
+import { stackNames } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
 type Loaded = Pick<LoadedPlaybook, 'playbook' | 'options'>;
+type Configured = Loaded & Pick<LoadedPlaybook, 'config'>;
 
-/** Throws DiagnosticError if `destroy` would delete only other stacks than the one that was typed. */
-export function overruledByPlaybook(call: Call, loaded: Loaded): readonly Diagnostic[] {
-  const stack = call.command === 'destroy' ? checkDestroyedStacks(call, loaded) : unusedStack(call.flags, loaded);
+/** Throws DiagnosticError if the run would write to other stacks in place of the one that was typed. */
+export function overruledByPlaybook(call: Call, loaded: Configured): readonly Diagnostic[] {
+  const stack = call.command === 'destroy' ? checkDestroyedStacks(call, loaded) : unusedStack(call, loaded);
   return [...stack, ...unusedReconcile(call, loaded), ...unusedPermissions(call, loaded)];
 }
 
@@ -30,20 +34,26 @@ export function overruledByStoredPlan(flags: Flags, planned: VerbOptions): reado
 
 const STACK_HINT = "the playbook's own stack: wins over the flag; remove it from the playbook, or leave the flag out";
 
-function unusedStack({ stack }: Flags, { playbook, options }: Loaded): readonly Diagnostic[] {
+/** Where infra.yaml has `stacks`, `refuseOtherStacks` is stricter. NoETL's playbooks follow NoETL's rule for the flag. */
+function mustMatchFlag({ playbook, config }: Configured): boolean {
+  return stackNames(config).length === 0 && !isOfNoetl([playbook], { playbook: null });
+}
+
+function unusedStack({ flags: { stack }, command }: Call, loaded: Configured): readonly Diagnostic[] {
   if (stack === null) return [];
-  const stacks = [...stacksOfPlaybooks([playbook], options)];
+  const stacks = [...stacksOfPlaybooks([loaded.playbook], loaded.options)];
   if (stacks.includes(stack)) return [];
   const detail = `--stack ${stack} has no effect: no step is in that stack. The steps are in ${stacks.join(', ')}.`;
+  if ((command === 'plan' || command === 'apply') && mustMatchFlag(loaded))
+    throw failure('STEP_IN_OTHER_STACK', `${detail} Nothing was sent.`, STACK_HINT);
   return [diagnostic('FLAG_UNUSED', detail, { hint: STACK_HINT })];
 }
 
-function checkDestroyedStacks(
-  { flags: { stack }, catalogues }: Call,
-  { playbook, options }: Loaded,
-): readonly Diagnostic[] {
+function checkDestroyedStacks({ flags: { stack }, catalogues }: Call, loaded: Configured): readonly Diagnostic[] {
   if (stack === null) return [];
-  const declaring = stepsOfKind(catalogues, playbook, 'ensure').map((step) => step.stack ?? stack);
+  const { playbook, options } = loaded;
+  const steps = stepsOfKind(catalogues, playbook, 'ensure');
+  const declaring = steps.map((step) => step.stack ?? stack);
   const stacks = options.prune ? stacksOfPlaybooks([playbook], options) : new Set(declaring);
   const others = [...stacks].filter((name) => name !== stack).join(', ');
   if (others === '') return [];
@@ -52,6 +62,14 @@ function checkDestroyedStacks(
     throw failure('USAGE', detail, STACK_HINT);
   }
   const detail = `--stack ${stack} does not limit destroy: the playbook also has steps of ${others}.`;
+  const strays = new Set(
+    steps.filter((step) => (step.stack ?? stack) !== stack).map(({ address }) => withoutKeys(address)),
+  );
+  if (strays.size > 0 && !isTargeted(options) && mustMatchFlag(loaded)) {
+    const excludes = [...strays].map((address) => `--exclude ${address}`).join(' ');
+    const hint = `To keep their resources, add ${excludes}. To delete them too, name the steps with --target.`;
+    throw failure('STEP_IN_OTHER_STACK', `${detail} Nothing was sent.`, hint);
+  }
   return [diagnostic('FLAG_UNUSED', detail, { hint: 'select steps with --target or --exclude' })];
 }
 

@@ -22,7 +22,7 @@ import {
   stackNames,
 } from '../workspace/configuration.ts';
 import { listedPath, listingOf } from '../workspace/listings.ts';
-import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
+import { checkUnusedConfigs } from '../workspace/unused-configs.ts';
 import { hasLogOnStdin, type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
 
 const OF_OTHERS = 'Another repository on this log may own it.';
@@ -71,7 +71,7 @@ async function withListedPlaybooks<Given extends Call>(call: Given, config: Conf
   await refuseMissedPlaybooks(config);
   const paths = await configuredPaths(host.cwd, config);
   const playbooks = paths.map((path) => ({ path, fullPath: resolve(host.cwd, path) }));
-  await warnOfUnusedConfigs(call, config, playbooks);
+  await checkUnusedConfigs(call, config, playbooks);
   // A playbook in a subfolder may have another infra.yaml nearer to it, or find none.
   const isFound = async (path: string) => (await readConfiguration(call, path)).file === config.file;
   const pinned = (await Promise.all(paths.map(isFound))).includes(false) ? { config: config.file } : {};

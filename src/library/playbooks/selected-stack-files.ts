@@ -12,7 +12,7 @@ import {
 } from '../workspace/configuration.ts';
 import { listingOf } from '../workspace/listings.ts';
 import { selectedNames } from '../workspace/selected-stack-names.ts';
-import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
+import { checkUnusedConfigs } from '../workspace/unused-configs.ts';
 import { readStackSource } from './load-one-stack.ts';
 
 export interface SelectedStacks {
@@ -32,7 +32,7 @@ export async function selectStacks(call: Call): Promise<SelectedStacks> {
     await Promise.all(names.map(async (name) => [name, await readStack(call, config, name)] as const)),
   );
   const files = new Map([...sources.values()].flatMap(({ files }) => files.map((file) => [file.fullPath, file])));
-  await warnOfUnusedConfigs(call, config, [...files.values()]);
+  await checkUnusedConfigs(call, config, [...files.values()]);
   return { config, sources };
 }
 

@@ -9,7 +9,7 @@ import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { authorityOf } from '../workspace/built-in-credentials.ts';
 import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
-import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
+import { checkUnusedConfigs } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { loadWhatLoads } from './load-one-stack.ts';
 import { openSource, optionsOf } from './open.ts';
@@ -21,7 +21,7 @@ const EMPTY =
 
 /** A playbook without steps for the selected stack, whose `defaults` have the access to each provider. */
 export async function openStackFromLog(call: Call, config: Configuration): Promise<LoadedPlaybook> {
-  await warnOfUnusedConfigs(call, config, []);
+  await checkUnusedConfigs(call, config, []);
   await call.catalogues.loadAll();
   const path = objectPath(0);
   const source = { files: [{ path, fullPath: config.file ?? path, text: EMPTY }], sets: [], workloads: [] };

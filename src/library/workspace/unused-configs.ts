@@ -1,7 +1,7 @@
 // A run uses one infra.yaml. This finds the others that its caller may have meant, so that no policy is skipped in silence.
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { type Diagnostic, detailText, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { listOf, objectOf } from '../../core/values/value.ts';
 import { CONFIG_NAME, findConfig } from '../../playbook/config/project.ts';
 import { type PlaybookFile, readTextFile } from '../../playbook/files/playbook-files.ts';
@@ -9,6 +9,7 @@ import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
 import { literalValue } from '../../playbook/yaml/parse-with-schema.ts';
 import { readYaml } from '../../playbook/yaml/read.ts';
 import type { Listener } from '../caller.ts';
+import type { VerbName } from '../run/call.ts';
 import type { Configuration, ConfigurationRequest } from './configuration.ts';
 
 type Playbooks = readonly Pick<PlaybookFile, 'fullPath'>[];
@@ -17,15 +18,20 @@ const MISSPELT_NAME = 'infra.yml';
 /** The details that a run has printed. Some commands open several playbooks. */
 const SAID = new WeakMap<Listener, Set<string>>();
 
-/** Warns at once: the result of an apply comes after its writes. */
-export async function warnOfUnusedConfigs(
-  call: ConfigurationRequest & { readonly listener: Listener },
+/** The commands whose writes a policy or a guard may forbid. */
+const JUDGED_COMMANDS: readonly VerbName[] = ['plan', 'apply', 'destroy', 'exec'];
+
+/** Warns at once: the result of an apply comes after its writes. Throws DiagnosticError if those would escape their rules. */
+export async function checkUnusedConfigs(
+  call: ConfigurationRequest & { readonly listener: Listener; readonly command: VerbName },
   config: Configuration,
   playbooks: Playbooks,
 ): Promise<void> {
   const said = SAID.get(call.listener) ?? new Set();
   SAID.set(call.listener, said);
-  for (const warning of await unusedConfigs(call, config, playbooks)) {
+  const found = await unusedConfigs(call, config, playbooks, JUDGED_COMMANDS.includes(call.command));
+  throwErrors(found);
+  for (const warning of found) {
     if (!said.has(detailText(warning))) call.listener.warnNow(warning);
     said.add(detailText(warning));
   }
@@ -33,29 +39,33 @@ export async function warnOfUnusedConfigs(
 
 /**
  * Names the current folder's infra.yaml, and each file with policies or a guard in or above that folder or a playbook's.
- * Whoever gives `--config` has chosen.
+ * Whoever gives `--config` has chosen. With `needsRules`, skipped rules are an error, unless a nearer infra.yaml has taken
+ * their place.
  */
 export async function unusedConfigs(
   { host: { cwd }, flags }: ConfigurationRequest,
   { file, rules }: Configuration,
   playbooks: Playbooks,
+  needsRules = false,
 ): Promise<readonly Diagnostic[]> {
   if (flags.config !== null) return [];
   const starts = new Set([cwd, ...playbooks.flatMap(({ fullPath }) => [fullPath, realPath(fullPath)].map(dirname))]);
   const seen = new Set([file, rules?.path].flatMap((path) => (path ? [realPath(path)] : [])));
   const ofCurrentFolder = findConfig(cwd);
-  const warnings: Diagnostic[] = [];
+  const found: Diagnostic[] = [];
+  const add = (one: Diagnostic, isRefused: boolean) =>
+    found.push(needsRules && isRefused && flags.rulesFrom === null ? { ...one, severity: 'error' } : one);
   for (const path of [...starts].flatMap(configsFrom)) {
     if (seen.has(realPath(path))) continue;
     seen.add(realPath(path));
-    const shown = relative(cwd, path);
+    const [shown, isRuled] = [relative(cwd, path), await hasRules(path)];
     if (basename(path) === MISSPELT_NAME) {
-      if (await hasRules(path)) warnings.push(misspelt(path));
-    } else if (!existsSync(path)) warnings.push(brokenLink(shown));
-    else if (path === ofCurrentFolder || (await hasRules(path)))
-      warnings.push(passedOver(shown, file && relative(cwd, file)));
+      if (isRuled) add(misspelt(path), true);
+    } else if (!existsSync(path)) add(brokenLink(shown), true);
+    else if (path === ofCurrentFolder || isRuled)
+      add(passedOver(shown, file && relative(cwd, file)), isRuled && file === null);
   }
-  return warnings;
+  return found;
 }
 
 /** Up to the repository's root. Outside a repository the folders of other users don't count. */

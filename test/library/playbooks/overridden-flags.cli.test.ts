@@ -4,7 +4,6 @@ import { google } from '../../support/cloud/playbooks.ts';
 import { named, open } from './support/workloads.ts';
 
 test.each([
-  ['--stack preview-17', ['FLAG_UNUSED']],
   ['--reconcile adopt', ['FLAG_UNUSED']],
   ['--include-found --no-prune', ['FLAG_UNUSED']],
   ['--include-found', []],
@@ -23,11 +22,26 @@ test('destroy refuses a stack that no declared resource is in, before any reques
   expect(failure.diagnostics[0]?.detail).toMatch(/preview-17.*prod/);
 });
 
-test('destroy warns that --stack does not spare the steps of other stacks', async () => {
+test.each(['plan', 'apply'])("%s refuses to give another stack's values to the playbook's own", async (verb) => {
+  const cloud = await open({ stack: 'prod' });
+  const line = [verb, 'playbook.yaml', '--stack', 'staging', '--set', 'shop.env=staging'] as const;
+  const { code, failure } = await cloud.fail([...line, ...(verb === 'apply' ? ['--confirm', '0'.repeat(64)] : [])]);
+  expect([code, codesOf(failure.diagnostics), cloud.requests]).toEqual([3, ['STEP_IN_OTHER_STACK'], []]);
+});
+
+test('a plan takes --stack if only some steps name another one', async () => {
   const cloud = await open({}, [named('shop', { stack: 'prod' }), named('preview')]);
-  expect((await cloud.run(['destroy', 'playbook.yaml', '--stack', 'preview-17'])).stderr).toContain(
-    'does not limit destroy',
-  );
+  expect((await cloud.plan('--stack', 'preview-17')).code).toBe(0);
+});
+
+test("destroy refuses to take other stacks' steps along, and its hint spares them", async () => {
+  const cloud = await open({ protect: false }, [named('shop', { stack: 'prod' }), named('preview')]);
+  await cloud.applied('--stack', 'preview-17');
+  const line = ['destroy', 'playbook.yaml', '--stack', 'preview-17'] as const;
+  const { code, failure } = await cloud.fail([...line]);
+  expect([code, failure.diagnostics[0]?.hint]).toEqual([3, expect.stringContaining('add --exclude shop.')]);
+  const { steps } = await cloud.json(...line, '--exclude', 'shop');
+  expect(steps.filter(({ change }: { change: string }) => change === 'delete')).toMatchObject([{ address: 'preview' }]);
 });
 
 test.each(['--include-found', '--allow-self-lockout', '--take-over=dev'])(

@@ -1,4 +1,4 @@
-// A run never passes over an infra.yaml in silence.
+// A run never passes over an infra.yaml in silence, and writes nothing that its skipped rules may forbid.
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -46,7 +46,29 @@ it.each<[string, Record<string, string>, string, string, string[]]>([
     ['/apps/infra.yml'],
   ],
 ])('names the file that is passed over for %s', async (_, files, folder, playbook, expected) => {
-  expect(await unusedIn(await withFiles(files), folder, ['plan', playbook, '--offline'])).toEqual(expected);
+  expect(await unusedIn(await withFiles(files), folder, ['validate', playbook])).toEqual(expected);
+});
+
+it.each<[string, Record<string, string>, number]>([
+  ['rules above a playbook, without .git', { 'infra.yaml': RULES }, 3],
+  ['a guard above a submodule', { '.git': '', 'apps/.git': '', 'infra.yaml': GUARD }, 3],
+  ['rules in an infra.yml', { 'apps/infra.yaml': '', 'apps/infra.yml': RULES }, 3],
+  ['a file without rules', { 'infra.yaml': SETTINGS }, 0],
+  ['rules above a nearer file', { '.git': '', 'infra.yaml': RULES, 'apps/infra.yaml': '' }, 0],
+])('a plan that would skip %s is refused or not', async (_, files, code) => {
+  expectExit(await (await withFiles(files)).run(['plan', PLAYBOOK, '--offline']), code);
+});
+
+it.each(['plan', 'apply', 'destroy', 'exec'])('%s sends nothing while it would skip policies', async (verb) => {
+  const cloud = await withFiles({ 'infra.yaml': RULES });
+  cloud.resetRequests();
+  const { code, stderr } = await cloud.run([
+    verb,
+    PLAYBOOK,
+    ...(verb === 'apply' ? ['--confirm', '0'.repeat(64)] : []),
+  ]);
+  expect([code, cloud.requests]).toEqual([3, []]);
+  expect(stderr).toMatch(/error\[CONFIG_UNUSED].*--config\s+infra\.yaml/s);
 });
 
 it.each<[string, Record<string, string>, string, string[]]>([
@@ -63,7 +85,7 @@ it.each<[string, Record<string, string>, string, string[]]>([
 it('names the file beside the target of a linked playbook, unless that file is linked too', async () => {
   const cloud = await withFiles({ 'apps/infra.yaml': RULES });
   symlinkSync(PLAYBOOK, join(cloud.folder, 'link.yaml'));
-  expect(await unusedIn(cloud, '', ['plan', 'link.yaml', '--offline'])).toEqual(['apps/infra.yaml']);
+  expect(await unusedIn(cloud, '', ['validate', 'link.yaml'])).toEqual(['apps/infra.yaml']);
   symlinkSync('apps/infra.yaml', join(cloud.folder, 'infra.yaml'));
   expect(await unusedIn(cloud, '', ['plan', 'link.yaml', '--offline'])).toEqual([]);
 });
@@ -71,7 +93,8 @@ it('names the file beside the target of a linked playbook, unless that file is l
 it('names an infra.yaml that is a broken link', async () => {
   const cloud = await withFiles({});
   symlinkSync('../shared/infra.yaml', join(cloud.folder, 'apps/infra.yaml'));
-  expect(await unusedIn(cloud, 'apps', ['plan', 'p.yaml', '--offline'])).toEqual(['infra.yaml']);
+  expect(await unusedIn(cloud, 'apps', ['validate', 'p.yaml'])).toEqual(['infra.yaml']);
+  expectExit(await cloud.run(['plan', PLAYBOOK, '--offline']), 3);
 });
 
 it("names the file beside a stack's playbook, which the stack's own file replaces", async () => {
@@ -83,17 +106,19 @@ it("names the file beside a stack's playbook, which the stack's own file replace
 });
 
 it('names the file for a stored plan, and for drift without a playbook', async () => {
-  const cloud = await withFiles({ 'infra.yaml': RULES });
+  const cloud = await withFiles({});
   const options = { cwd: join(cloud.folder, 'apps'), env: cloud.env() };
-  expect(await unusedIn(cloud, 'apps', ['drift'])).toEqual(['../infra.yaml']);
   const { digest } = JSON.parse((await infraInside(['plan', 'p.yaml', '--format', 'json'], options)).stdout);
-  expect(await unusedIn(cloud, 'apps', ['apply', '--confirm', digest])).toEqual(['../infra.yaml']);
+  cloud.writeText('infra.yaml', RULES);
+  expect(await unusedIn(cloud, 'apps', ['drift'])).toEqual(['../infra.yaml']);
+  const refused = await infraInside(['apply', '--confirm', digest], options);
+  expect(refused).toMatchObject({ code: 3, stderr: expect.stringContaining('../infra.yaml is not used') });
 });
 
 it.each(['plan', 'exec', 'adopt', 'destroy', 'drift', 'orphans', 'recover', 'output', 'graph', 'console'])(
   '%s says so once, also under --quiet',
   async (verb) => {
-    const cloud = await withFiles({ 'infra.yaml': RULES });
+    const cloud = await withFiles({ 'infra.yaml': SETTINGS });
     const { stderr } = await cloud.run([verb, PLAYBOOK, verb === 'console' ? '1' : '--quiet']);
     expect(stderr.match(/\[CONFIG_UNUSED]/g), stderr).toHaveLength(1);
   },
@@ -105,14 +130,14 @@ it('orphans is quiet about the infra.yaml that lists its playbooks', async () =>
 });
 
 it('keeps the exit code, and the warning, of an apply that is refused', async () => {
-  const cloud = await withFiles({ 'infra.yaml': RULES });
+  const cloud = await withFiles({ 'infra.yaml': SETTINGS });
   expectExit(await cloud.planOf(PLAYBOOK), 0);
   const { failure } = await cloud.fail(['apply', PLAYBOOK, '--confirm', '0'.repeat(64)]);
   expect(failure.diagnostics.map(({ code }) => code)).toEqual(['DIGEST_STALE', 'CONFIG_UNUSED']);
 });
 
 it('tells a program before the first step starts, and in the report', async () => {
-  const cloud = await withFiles({ 'infra.yaml': RULES });
+  const cloud = await withFiles({ 'infra.yaml': SETTINGS });
   const cwd = cloud.folder;
   cloud.writeText(
     PLAYBOOK,
