@@ -186,7 +186,7 @@ export const PLAYBOOK = {
   ),
   OUTPUT_SHAPE: warn(
     'An output is declared as in Terraform',
-    "An output is its value alone, so `{ value: x, description: y }` gives that whole map. If `sensitive` or `secret` in it is true, reports hide `value`. It is no secret, though: `infra output`, JSON, stored plans, the log and other stacks' plans still have it.",
+    'An output is its value alone, so `{ value: x, description: y }` gives that whole map. With `sensitive: true` or `secret: true` in that map, this is an error, because only the filter `secret` keeps a value out of the log and of JSON.',
   ),
   UNUSED_VARIABLE: warn(
     'The playbook never mentions a given key',

@@ -1,5 +1,6 @@
 // Terraform declares an output as `{ value, description, sensitive }`. In a playbook that whole map is the output's
-// value, and scripts read it so. Reports for people still honour its mark.
+// value, and scripts read it so. A playbook can't write the mark, but a variable or the log may have it, so reports for
+// people honour it.
 import { isHidden, REDACTED } from './redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject } from './value.ts';
 

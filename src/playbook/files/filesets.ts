@@ -3,7 +3,7 @@
 
 import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
 import { type Hint, sentence } from '../../core/command-hints.ts';
-import { type Code, diagnosticsOf } from '../../core/diagnostics.ts';
+import { type Code, diagnosticsOf, shortList } from '../../core/diagnostics.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import type { Filesets } from '../render/filesets-variable.ts';
 import { FILESET, type FilesetSpec } from '../syntax/value-types.ts';
@@ -15,7 +15,7 @@ import { confinement, realPathOf, refuseHidden } from './allowed-paths.ts';
 import { Walk } from './fileset-walk.ts';
 import { CREATE_IT, type FilesetFolder, hasIgnoreFile, type Ignores, readIgnoreFile } from './ignore-files.ts';
 import { ignoredUploads, type TrackedFiles } from './ignored-uploads.ts';
-import { isMisread } from './path-patterns.ts';
+import { isMisread, matchesInShell } from './path-patterns.ts';
 import { exists } from './read-recorder.ts';
 
 export interface FilesetAccess {
@@ -84,7 +84,7 @@ async function keysOf(listing: Listing): Promise<readonly string[]> {
     const ignores = await namedIgnores(listing);
     const walk = new Walk(spec, listing, ignores);
     const keys = walk.keys();
-    warnOfMisreadPatterns(walk.names, listing);
+    checkPatterns(walk.names, keys, listing);
     if (ignores === null && !isUntrusted) await refuseIgnoredFiles(keys, listing);
     return keys;
   } catch (error) {
@@ -110,11 +110,19 @@ async function namedIgnores(listing: Listing): Promise<Ignores | null> {
   return await readIgnoreFile(path, listing, warn);
 }
 
-function warnOfMisreadPatterns(names: readonly string[], { spec, report }: Listing): void {
+function checkPatterns(
+  names: readonly string[],
+  keys: readonly string[],
+  { spec, report, isUntrusted }: Listing,
+): void {
   for (const key of ['include', 'exclude'] as const)
     for (const glob of spec[key]?.filter((one) => isMisread(one, names)) ?? []) {
       const detail = `${JSON.stringify(glob)} ${key}s nothing, because only *, ? and ** are wildcards.`;
-      report('PATTERN_UNSUPPORTED', key, detail, 'write one pattern for each alternative');
+      const hint = 'write one pattern for each alternative';
+      // Node's matcher has no budget, so it gets no pattern of an untrusted playbook.
+      const meant = key === 'exclude' && !isUntrusted ? keys.filter((one) => matchesInShell(one, glob)) : [];
+      if (meant.length === 0) report('PATTERN_UNSUPPORTED', key, detail, hint);
+      else report('INVALID_VALUE', key, `${detail} So ${shortList(meant)} would be uploaded.`, hint);
     }
 }
 

@@ -1,4 +1,5 @@
 // Patterns of paths, matched one name at a time while a folder is walked.
+import { posix } from 'node:path';
 import { matchesName } from '../../core/text/pattern.ts';
 
 const PACKAGES = 'node_modules';
@@ -86,4 +87,9 @@ const FOREIGN_SYNTAX = /\[.+\]|\{.+\}|[!?*+@]\(.+\)|\|/;
 export function isMisread(glob: string, names: readonly string[]): boolean {
   const foreign = glob.split('/').filter((segment) => FOREIGN_SYNTAX.test(segment));
   return foreign.some((segment) => !names.some((name) => matchesName(segment, name)));
+}
+
+/** Whether a shell would take the pattern for this file, or for a folder around it. */
+export function matchesInShell(path: string, glob: string): boolean {
+  return [glob, `${glob}/**`].some((one) => posix.matchesGlob(path, one));
 }

@@ -1,4 +1,4 @@
-// Warns of an output that is declared as in Terraform.
+// Warns of an output that is declared as in Terraform, and refuses one whose mark would not keep its value secret.
 import { hasTerraformShape, isMarkSet, SENSITIVE_MARKS } from '../../core/values/terraform-outputs.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
@@ -8,9 +8,9 @@ import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 const PLAIN_TEMPLATE = /^\{\{\s*([a-z_]\w*(?:\.\w+|\[\d+\])+)\s*\}\}$/i;
 
 const STILL_SHOWN =
-  "Reports hide the value, but JSON, stored plans, the log and other stacks' plans still have it, as does each template that reads it.";
+  "Its mark makes no secret: JSON, stored plans, the log and other stacks' plans would have the value.";
 
-export function warnOfTerraformShapes(outputs: MapNode | null, findings: Findings): void {
+export function checkTerraformShapes(outputs: MapNode | null, findings: Findings): void {
   for (const [name, entry] of outputs?.entries ?? []) {
     const node = entry.value;
     if (node.kind !== 'map' || !hasTerraformShape([...node.entries.keys()])) continue;
@@ -21,6 +21,7 @@ export function warnOfTerraformShapes(outputs: MapNode | null, findings: Finding
     const written = isMarked ? `"{{ ${variable ?? '(<the value>)'} | secret }}"` : plain;
     const detail = `The output "${name}" is this whole map, and not only its "value".`;
     findings.add('OUTPUT_SHAPE', isMarked ? `${detail} ${STILL_SHOWN}` : detail, entry, {
+      ...(isMarked && { severity: 'error' }),
       hint: `write \`${name}: ${written}\`, and read the output without .value`,
     });
   }

@@ -3,7 +3,7 @@ import { advice, infra } from '../../core/command-hints.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
 import { readInputs } from '../modules/inputs.ts';
-import { warnOfTerraformShapes } from '../modules/output-shapes.ts';
+import { checkTerraformShapes } from '../modules/output-shapes.ts';
 import { type ModuleTool, readUse } from '../modules/use-step.ts';
 import { RESERVED_NAMES } from '../template/variable-names.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
@@ -73,7 +73,7 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   const steps = readSteps(items, { variables, isNoetl }, findings);
   const declarations = mapByName(root, 'inputs', '{ type: string }', findings);
   const outputs = mapByName(root, 'outputs', '<value>', findings);
-  warnOfTerraformShapes(outputs, findings);
+  checkTerraformShapes(outputs, findings);
   // Each template that reads an input would fail too.
   if (declarations === null && filled(root, 'inputs') !== null) return null;
   const inputs = declarations && readInputs(declarations, findings);

@@ -87,14 +87,21 @@ test.each([
 });
 
 test.each([
-  ['**/*.py[co]', 1],
-  ['*.+(pyc|pyo)', 1],
+  ['**/*.s[ao]', 1],
+  ['*.+(so|dll)', 1],
   ['[id].js', 0],
   ['*.log', 0],
 ])('the pattern %s gets %i warnings', async (pattern, count) => {
   const { files, errors } = await listed(tree({ 'site/a.pyc': 1, 'site/[id].js': 1 }), { exclude: [pattern] });
   expect(files).toHaveProperty(['a.pyc']);
   expect(errors).toEqual(Array(count).fill(expect.stringMatching(/^PATTERN_UNSUPPORTED .* excludes nothing/)));
+});
+
+test.each(['**/*.py[co]', 'lib/*.+(pyc|pyo)', '[Ll]ib'])('%s is refused if it lets a file through', async (pattern) => {
+  const root = tree({ 'site/lib/a.pyc': 1, 'site/a.js': 1 });
+  const { errors } = await listed(root, { exclude: [pattern] });
+  expect(errors).toEqual([expect.stringMatching(/^INVALID_VALUE .*lib.a\.pyc would be uploaded/)]);
+  expect(await listed(root, { exclude: ['**/*.pyc'] })).toEqual({ files: { 'a.js': 'site/a.js' }, errors: [] });
 });
 
 test("a .gcloudignore that can't be read is named, and fails no plan", async () => {

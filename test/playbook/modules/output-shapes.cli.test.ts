@@ -6,6 +6,8 @@ const HOOK = 'madeup9f8e7d';
 const HEADER = 'apiVersion: infra/v1\nmetadata: { name: shop }\n';
 const FORMATS = ['human', 'markdown', 'html', 'github', 'sarif', 'junit', 'dot', 'mermaid'];
 
+const marked = (value: string, mark = true) => `{{ {'value': '${value}', 'sensitive': ${mark}} }}`;
+
 function withOutput(output: string) {
   const folder = emulatedFolder({ HOOK });
   folder.write(`${HEADER}outputs:\n  pager: ${output}\n`);
@@ -16,9 +18,14 @@ test.each([
   `{ value: ${HOOK}, sensitive: true }`,
   `{ value: ${HOOK}, secret: true }`,
   `{ value: [${HOOK}], sensitive: "{{ 1 < 2 }}" }`,
-])('only scripts get the value of %s', async (output) => {
-  const { run, plan } = withOutput(output);
-  expect(complaintsOf(await plan())).toEqual([expect.stringMatching(/^OUTPUT_SHAPE.*JSON, stored plans, the log/)]);
+])('%s is refused, and not quoted', async (output) => {
+  const { code, stdout, stderr } = await withOutput(output).run('plan', '--format', 'json');
+  expect([code, stdout]).toEqual([3, expect.stringMatching(/OUTPUT_SHAPE.*JSON, stored plans, the log/s)]);
+  expect(stdout + stderr).not.toContain(HOOK);
+});
+
+test('only scripts get the value of a marked map that a template makes', async () => {
+  const { run } = withOutput(`"${marked(HOOK)}"`);
   for (const format of FORMATS) {
     const { code, stdout, stderr } = await run('plan', '-v', '--format', format);
     expect([code, stdout + stderr], format).toEqual([0, expect.not.stringContaining(HOOK)]);
@@ -29,9 +36,9 @@ test.each([
   expect(table).not.toContain('OUTPUT_SHAPE');
 });
 
-test('the advised line hides the value from scripts too, and ends the warning', async () => {
-  const { diagnostics } = await withOutput('{ value: "{{ env.HOOK }}", sensitive: true }').plan();
-  const [, advised = ''] = /`pager: (.*\| secret.*)`/.exec(diagnostics.map(({ hint }) => hint).join()) ?? [];
+test('the advised line hides the value from scripts too, and ends the refusal', async () => {
+  const { stdout } = await withOutput('{ value: "{{ env.HOOK }}", sensitive: true }').run('plan', '--format', 'json');
+  const [, advised = ''] = /`pager: (.*\| secret.*)`/.exec(JSON.parse(stdout).diagnostics[0].hint) ?? [];
   expect(advised).toContain('env.HOOK');
   const plan = await withOutput(advised).plan();
   expect([complaintsOf(plan), JSON.stringify(plan)]).toEqual([[], expect.not.stringContaining(HOOK)]);
@@ -46,9 +53,9 @@ test.each([
   expect((await run('plan', '-v')).stdout).toContain(`"${HOOK}"`);
 });
 
-test("a module's output warns once, and stays hidden where the caller passes it on", async () => {
+test("a module's output warns once, and a marked map stays hidden where the caller passes it on", async () => {
   const { write, run, plan } = emulatedFolder();
-  write(`${HEADER}outputs: { pager: { value: ${HOOK}, sensitive: true } }`, 'm.yaml');
+  write(`${HEADER}outputs: { pager: "${marked(HOOK)}", port: { value: 80 } }`, 'm.yaml');
   write(
     `${HEADER}workflow: [{ step: a, use: ./m.yaml }, { step: b, use: ./m.yaml }]\noutputs: { all: "{{ steps.a.outputs }}" }`,
   );
@@ -59,7 +66,7 @@ test("a module's output warns once, and stays hidden where the caller passes it 
 test('infra output and a stack that reads a marked output get the whole map', async () => {
   const stacks = await openNeeds();
   const pager = { value: HOOK, sensitive: true };
-  writeBase(stacks, { ...OUTPUTS, pager });
+  writeBase(stacks, { ...OUTPUTS, pager: marked(HOOK) });
   const labels = {
     hook: '{{ needs.shared.outputs.pager.value }}',
     mark: '{{ needs.shared.outputs.pager.sensitive | string | lower }}',
@@ -76,7 +83,8 @@ test('infra output and a stack that reads a marked output get the whole map', as
 
 test('a published value is hidden when it is marked, changed, found stale and withdrawn', async () => {
   const stacks = await openNeeds('base');
-  const declare = (value: string, sensitive = true) => writeBase(stacks, { ...OUTPUTS, pager: { value, sensitive } });
+  const declare = (value: string, sensitive = true) =>
+    writeBase(stacks, { ...OUTPUTS, pager: marked(value, sensitive) });
   async function expectHidden(line: string) {
     const { output } = await stacks.runFlat(line);
     expect(output).toContain('redacted');
