@@ -96,7 +96,7 @@ export const GOOGLE = {
   ),
   ROLE_REMAINS: warn(
     'The member keeps the role',
-    'The step is meant to revoke a role, but matches no live grant, so the member keeps the role. Either the step and the live grant differ in their IAM condition, or the step spells the role with different capital letters.',
+    'The step is meant to revoke a role, but matches no live grant, so the member keeps the role. Either the step and the live grant differ in their IAM condition, or the step spells the role with different capital letters. For a predefined role, the latter blocks the step.',
   ),
   STOPS_WORKLOADS: warn(
     'This stops running services and machines',

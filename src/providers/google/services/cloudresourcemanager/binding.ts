@@ -356,7 +356,10 @@ function remainingRole(policy: JsonObject, grant: Grant): Diagnostic | null {
     ({ role, member }) => role.toLowerCase() === grant.role.toLowerCase() && sameMember(member, grant.member),
   );
   const hint = "Write that name: the case of a role's name matters.";
-  return meant === undefined ? null : diagnostic('ROLE_REMAINS', `${start} ${meant.role}.`, { hint });
+  if (meant === undefined) return null;
+  // The names of two custom roles may differ in case alone.
+  const severity = grant.role.startsWith('roles/') ? 'error' : 'warning';
+  return diagnostic('ROLE_REMAINS', `${start} ${meant.role}.`, { hint, severity });
 }
 
 function resultOf(resource: string, { role, member, condition }: Grant): JsonObject {

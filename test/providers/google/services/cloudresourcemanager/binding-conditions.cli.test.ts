@@ -15,3 +15,23 @@ test('the removal of a grant that is gone warns if the member has the role under
   const { steps } = await stacks.cloud.json('plan --stack dev');
   expect(steps).toMatchObject([{ change: 'none', diagnostics: [{ code: 'ROLE_REMAINS' }] }]);
 });
+
+test("the removal of a grant is blocked if it misses the member's role only by its case", async () => {
+  const stacks = await openStacks();
+  const step = (verb: string, role: string) => ({
+    step: 'ann',
+    action: `google.cloudresourcemanager.projects.iam.${verb}_binding`,
+    input: { project_id: 'acme-dev', role, member: 'user:ann@acme.example' },
+  });
+  const planOf = async (role: string) => {
+    stacks.writeWorkflow([step('remove', role)]);
+    return JSON.parse((await stacks.cloud.run(['plan', '--stack', 'prod', '--format', 'json'])).stdout).steps[0];
+  };
+  stacks.writeWorkflow([step('ensure', 'roles/storage.objectAdmin')]);
+  await stacks.confirmFlat('apply --stack prod');
+  expect(await planOf('roles/storage.objectadmin')).toMatchObject({
+    change: 'blocked',
+    diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'ROLE_REMAINS', severity: 'error' })]),
+  });
+  expect(await planOf('roles/storage.objectAdmin')).toMatchObject({ change: 'delete' });
+});
