@@ -18,7 +18,7 @@ function dataset(people: readonly string[], keys = {}, id = 'sales') {
 
 function bucket(people: readonly string[]) {
   const acl = people.map((name) => ({ entity: `user-${at(name)}`, role: 'READER' }));
-  return google('files', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files', acl });
+  return google('files', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files', location: 'US', acl });
 }
 
 const shared = (people: readonly string[]) => dataset(people, { shared_lists: ['access'] });

@@ -172,6 +172,12 @@ const REFUSED: Readonly<Record<string, ValueObject>> = {
   },
   'compute.backendBuckets': { name: `${PROJECT}/global/backendBuckets/b`, ...UNUSED_TTL },
   'compute.backendServices': { name: `${PROJECT}/global/backendServices/b`, ...UNUSED_TTL },
+  'compute.firewallPolicies': {
+    name: `${PROJECT}/global/firewallPolicies/p`,
+    rules: [{ priority: 1, action: 'allow' }],
+  },
+  'compute.firewallPolicies.rules': { name: `${PROJECT}/global/firewallPolicies/p/rules/1`, action: 'allow' },
+  'compute.firewalls': { name: `${PROJECT}/global/firewalls/f`, allowed: [{ IPProtocol: 'tcp' }] },
   'compute.healthChecks': { name: `${PROJECT}/global/healthChecks/h`, grpcHealthCheck: { grpcServiceName: 's' } },
   'compute.routers': { name: `${REGIONAL}/routers/r`, interfaces: [{ name: 'i', linkedVpnTunnel: 't' }] },
   'compute.routers.bgpPeers': { name: `${REGIONAL}/routers/r/bgpPeers/p`, md5AuthenticationKeyName: 'k' },
@@ -193,6 +199,7 @@ const REFUSED: Readonly<Record<string, ValueObject>> = {
   },
   'spanner.instances': { name: `${PROJECT}/instances/i`, instanceType: 'FREE_INSTANCE', nodeCount: 1 },
   'sqladmin.instances': { name: `${PROJECT}/instances/i`, replicationCluster: { failoverDrReplicaName: 'other' } },
+  'sqladmin.instances.users': { name: `${PROJECT}/instances/i/users/u` },
   'storage.buckets': {
     project: 'acme-main',
     name: 'acme-b',
@@ -210,7 +217,8 @@ describe("a rule of Google's that refuses a create", () => {
     const session = (await openGoogle()).openSession();
     const target = targetOf(declared(stepOf('it', `${kind}.ensure`, input)));
     const ofNew = await session.assess({ kind: 'create', replaces: null }, target);
-    expect(ofNew).toMatchObject({ obstacles: [{ code: 'INVALID_VALUE', severity: 'error' }] });
+    const code = /firewall|users$/.test(kind) ? 'MISSING_KEY' : 'INVALID_VALUE';
+    expect(ofNew).toMatchObject({ obstacles: [{ code, severity: 'error' }] });
     const replaces = found(target, {}, { actual: {} });
     expect(await session.assess({ kind: 'create', replaces }, target)).toEqual(ofNew);
   });

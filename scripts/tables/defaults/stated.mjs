@@ -52,7 +52,7 @@ function sentencesIn(description) {
   return description
     .replace(/\s+/g, ' ')
     .trim()
-    .split(/(?<!\b(?:e\.g|i\.e))\.(?: |$|(?=[A-Z][a-zA-Z]))/);
+    .split(/(?<!\b(?:e\.g|i\.e))\.(?: |$|(?=[A-Z][a-zA-Z]))|; (?=if not set,)/);
 }
 
 /** The sentence without its "If unset", its explanation of the value, and its brackets. */

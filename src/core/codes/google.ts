@@ -11,6 +11,11 @@ export const GOOGLE = {
     'The resource already exists',
     'The cloud refused the create, because the name is taken.',
   ),
+  CERTIFICATE_NOT_ISSUED: entry(
+    'provider',
+    'The new certificate is not issued yet',
+    'The update would take a certificate that serves off a load balancer, before the one that takes its place is issued. See docs/reference/replacing.md.',
+  ),
   NOT_EMULATED: warn(
     "The step can't be rehearsed",
     'The emulator lacks this kind of resource. The step may still work on Google.',
@@ -158,10 +163,6 @@ export const GOOGLE = {
   PLACE_MISMATCH: warn(
     "The resource can't work in this place",
     'Google has such a resource only in a region, or it needs a subnet, an address, a disk or a part of its load balancer in its own place. infra never changes a place by itself.',
-  ),
-  OPEN_TO_EVERYBODY: warn(
-    'The firewall rule is open to everybody',
-    'The ingress rule declares no source, so Google gives it 0.0.0.0/0.',
   ),
   LOGS_NOT_ENABLED: warn(
     'The log settings do not turn logging on',

@@ -21,7 +21,11 @@ export const PLAYBOOK = {
   ),
   DUPLICATE_KEY: entry('usage', 'A key appears twice', 'A YAML map has the same key twice.'),
   UNKNOWN_KEY: entry('usage', 'The key is unknown', 'infra knows no such key at this place of the file.'),
-  MISSING_KEY: entry('usage', 'A required key is missing', 'A map in the file lacks a key that infra needs there.'),
+  MISSING_KEY: entry(
+    'usage',
+    'A required key is missing',
+    "A map in the file lacks a key that infra needs there. A write is also refused if the cloud's default is not safe, as for a firewall rule's source, a database user's password and a bucket's location.",
+  ),
   INVALID_VALUE: entry(
     'usage',
     'A value is not valid',

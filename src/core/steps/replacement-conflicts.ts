@@ -34,8 +34,10 @@ export interface WarmUp {
   readonly startsIdle: (declared: JsonObject) => boolean;
   /** Whether the live resource reports that it does not work yet. */
   readonly isIdle: (live: JsonObject) => boolean;
+  /** The provider blocks a user's update that switches too early, so the plan needs no warning. */
+  readonly blocksEarlySwitch?: true;
   /**
-   * Whether the new resource takes over the old resource's job, as a certificate for the same domains does, even if
+   * Whether the new resource takes over the old resource's job, as a DNS zone for the same domain does, even if
    * different steps declare the two.
    */
   readonly takesOver?: (old: JsonObject, next: JsonObject) => boolean;

@@ -28,12 +28,12 @@ export function adviseBoth({ useBoth }: WarmUp): string {
 
 /**
  * Warns on each step that deletes a resource, or stops using it, while the resource's successor does not work yet. Only
- * kinds with a `WarmUp` rule get this warning, such as a managed certificate, which exists long before it is active.
+ * kinds with a `WarmUp` rule get this warning, such as a VPN tunnel, which exists long before it carries traffic.
  */
 export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRun[], leaving: readonly Leaving[]) {
   for (const next of runs.filter(({ kind }) => kind === 'ensure')) {
     const warmUp = idleRuleOf(next);
-    if (warmUp === null) continue;
+    if (warmUp === null || warmUp.blocksEarlySwitch) continue;
     const warn = (run: StepRun, what: Hint) => {
       const detail = sentence`${what} before its successor ${next.address} serves. ${warmUp.reason}`;
       run.note(diagnostic('SUCCESSOR_NOT_READY', detail, { hint: adviseBoth(warmUp) }));
@@ -56,7 +56,7 @@ export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRu
 
 /**
  * Whether the given step is the step that last declared `owned`, in the same stack. Any element of the step's loop
- * counts: `cert[dev]` matches a resource of `cert[prod]`. But if the kind has `takesOver`, which recognises a successor
+ * counts: `tunnel[dev]` matches a resource of `tunnel[prod]`. But if the kind has `takesOver`, which recognises a successor
  * by its fields, only the very same element counts, since the elements of a loop may be unrelated.
  */
 function isOfSameStep(owned: Owned, { stack, item: { step } }: StepRun, { takesOver }: WarmUp): boolean {

@@ -27,7 +27,7 @@ const READS: Readonly<Record<string, string>> = {
 function stepsOf(labelsOf: (bucket: string) => object) {
   return [
     ...BUCKETS.map((name) =>
-      google(name, 'storage.buckets.ensure', { name, project: 'acme-shop', labels: labelsOf(name) }),
+      google(name, 'storage.buckets.ensure', { name, project: 'acme-shop', location: 'US', labels: labelsOf(name) }),
     ),
     google('orders', 'pubsub.topics.ensure', { name: TOPIC }),
     google('key', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } }),

@@ -83,7 +83,12 @@ test.each([
 
 test('an apply of another field makes no news', async () => {
   const rule = (description: string) =>
-    google('ssh', 'compute.firewalls.ensure', { name: FIREWALL, allowed: [{ IPProtocol: 'tcp' }], description });
+    google('ssh', 'compute.firewalls.ensure', {
+      name: FIREWALL,
+      sourceRanges: ['10.0.0.0/8'],
+      allowed: [{ IPProtocol: 'tcp' }],
+      description,
+    });
   const cloud = await openShop([rule('first')]);
   await editFirewall(cloud, { priority: 7 });
   expect((await cloud.drift(...SAVE)).code).toBe(2);

@@ -8,7 +8,9 @@ const topic = google('topic', 'pubsub.topics.ensure', { name: 'projects/acme-sho
 const IN_EXISTING_PLACES: Readonly<Record<string, readonly Step[]>> = {
   'a project': [enable('apis', { project_id: 'acme-shop', service_name: 'pubsub.googleapis.com' }), topic],
   'a project by its number': [google('topic', 'pubsub.topics.ensure', { name: 'projects/481516234200/topics/events' })],
-  "a bucket's project": [google('bucket', 'storage.buckets.ensure', { project: 'acme-shop', name: 'acme-files' })],
+  "a bucket's project": [
+    google('bucket', 'storage.buckets.ensure', { project: 'acme-shop', name: 'acme-files', location: 'US' }),
+  ],
   'a described project': [
     google('home', 'cloudresourcemanager.projects.describe', { project_id: 'acme-shop' }),
     google('topic', 'pubsub.topics.ensure', {

@@ -96,7 +96,10 @@ it('keeps the project of protected data, and lists released data under its delet
 it('deletes a released store with its contents, in a project that other data keeps', async () => {
   const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
   const name = 'projects/acme-shop/instances/main';
-  const app = google('app', 'sqladmin.instances.users.ensure', { name: `${name}/users/app` });
+  const app = google('app', 'sqladmin.instances.users.ensure', {
+    name: `${name}/users/app`,
+    password: "{{ 'correct-horse-9' | secret }}",
+  });
   const cloud = await openProjectWith([
     shop,
     secret({}, 'projects/acme-shop/secrets/db'),

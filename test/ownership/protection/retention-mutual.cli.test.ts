@@ -44,7 +44,7 @@ test('on Google, a prune deletes two buckets that log into each other', async ()
     google(
       name,
       'storage.buckets.ensure',
-      { name, project: 'acme-logs', ...(logBucket && { logging: { logBucket } }) },
+      { name, project: 'acme-logs', location: 'US', ...(logBucket && { logging: { logBucket } }) },
       { protect: false },
     );
   await applySteps(cloud, [bucket('left'), bucket('right', 'left')]);

@@ -22,7 +22,12 @@ const site = (version: string, more = {}) => {
   return google('site', 'run.services.ensure', { name: SITE, template, ...more });
 };
 const files = (input = {}, keys = {}) =>
-  google('files', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files', ...input }, keys);
+  google(
+    'files',
+    'storage.buckets.ensure',
+    { project: 'acme-logs', name: 'acme-files', location: 'US', ...input },
+    keys,
+  );
 const onFiles = (members: readonly string[], role = 'roles/storage.objectViewer') =>
   google('readers', 'iam.bindings.ensure', { resource: 'gs://acme-files', role, members });
 const granted = (cloud: Cloud) => JSON.stringify(cloud.state.policies);

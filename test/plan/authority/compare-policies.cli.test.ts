@@ -145,7 +145,7 @@ describe('a bucket', () => {
   const bucket = google(
     'bucket',
     'storage.buckets.ensure',
-    { name: 'acme-audit', project: 'acme-logs' },
+    { name: 'acme-audit', project: 'acme-logs', location: 'US' },
     { protect: true },
   );
   const onBucket = google('access', 'iam.bindings.ensure', {
@@ -185,7 +185,11 @@ describe('a bucket', () => {
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
     await cloud.outOfBand('POST', '/storage/v1/b?project=acme-logs', { name: 'acme-audit' }, 'storage');
     await setBucketPolicy(cloud, 'acme-audit', [['roles/storage.objectViewer', EVE]]);
-    const adopted = google('bucket', 'storage.buckets.ensure', { name: 'acme-audit', project: 'acme-logs' });
+    const adopted = google('bucket', 'storage.buckets.ensure', {
+      name: 'acme-audit',
+      project: 'acme-logs',
+      location: 'US',
+    });
     cloud.write({ steps: [adopted] });
     const adopt = ['adopt', 'playbook.yaml', '--stack', 'pr-1', '--format', 'json'];
     expectExit(await cloud.run([...adopt, '--confirm', JSON.parse((await cloud.run(adopt)).stdout).digest]), 0);
@@ -196,7 +200,11 @@ describe('a bucket', () => {
   test('is for an ephemeral stack only if that stack created it', async () => {
     const cloud = await emptyProject();
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
-    const own = google('bucket', 'storage.buckets.ensure', { name: 'acme-audit', project: 'acme-logs' });
+    const own = google('bucket', 'storage.buckets.ensure', {
+      name: 'acme-audit',
+      project: 'acme-logs',
+      location: 'US',
+    });
     cloud.write({ steps: [own, onBucket] });
     await cloud.applied('--stack', 'pr-1');
     await setBucketPolicy(cloud, 'acme-audit', [['roles/storage.objectViewer', EVE]]);

@@ -6,7 +6,12 @@ import { openShop, SHOP } from '../../support/scenes/watching.ts';
 test('lifting a stated or a default protection is a danger, once', async () => {
   const steps = (ofTopic: boolean, ofOthers: object) => [
     google('a', 'pubsub.topics.ensure', { name: `${SHOP}/topics/stated` }, { protect: ofTopic }),
-    google('b', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' }, { ...ofOthers }),
+    google(
+      'b',
+      'storage.buckets.ensure',
+      { name: 'acme-files', project: 'acme-shop', location: 'US' },
+      { ...ofOthers },
+    ),
     google('c', 'pubsub.topics.ensure', { name: `${SHOP}/topics/plain` }, { ...ofOthers }),
   ];
   const cloud = await openShop(steps(true, {}));

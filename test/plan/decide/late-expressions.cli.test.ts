@@ -55,7 +55,7 @@ it.concurrent('an expression may be an option, or the parent of a project', asyn
   const options = { predefinedAcl: `{{ 'private' if ${URI} else 'projectPrivate' }}` };
   const cloud = await shop(
     backend(),
-    google('bucket', 'storage.buckets.ensure', { name: 'acme-late', project: PROJECT }, { options }),
+    google('bucket', 'storage.buckets.ensure', { name: 'acme-late', project: PROJECT, location: 'US' }, { options }),
     folder('shared', { parent: ORG, display_name: 'shared' }),
     project('p', { project_id: 'acme-late', parent: '{{ steps.shared.resource.name | lower }}' }),
   );

@@ -21,7 +21,7 @@ const ssh = (input: object = {}, more: Record<string, unknown> = {}) =>
     { name: FIREWALL, allowed: [{ IPProtocol: 'tcp' }], sourceTags: ['bastion'], ...input },
     more,
   );
-const bucket = google('store', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' });
+const bucket = google('store', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', location: 'US' });
 const shop = rewinding(() => openShop([ssh(), bucket]));
 
 const patchBucket = (cloud: Cloud, body: object) => byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', body);
@@ -147,7 +147,12 @@ test('--all reverts each stack', async () => {
 
 test('a step is reverted beside a value that is unknown until apply', async () => {
   const late = (team: string) => [
-    google('first', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', labels: { team } }),
+    google('first', 'storage.buckets.ensure', {
+      name: 'acme-files',
+      project: 'acme-shop',
+      location: 'US',
+      labels: { team },
+    }),
     ssh({ description: '{{ steps.first.resource.metageneration }}' }),
   ];
   const cloud = await openShop(late('web'));

@@ -88,7 +88,13 @@ it('frees no user of the instance', async () => {
   const cloud = await applied();
   await applySteps(
     cloud,
-    [instance(), google('app', 'sqladmin.instances.users.ensure', { name: `${SQL}/users/app` })],
+    [
+      instance(),
+      google('app', 'sqladmin.instances.users.ensure', {
+        name: `${SQL}/users/app`,
+        password: "{{ 'correct-horse-9' | secret }}",
+      }),
+    ],
     UNPRUNED,
   );
   declareOrNothing(cloud, [instance(), database(), other('reports')]);

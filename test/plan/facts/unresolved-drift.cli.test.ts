@@ -14,6 +14,7 @@ const bucket = (round: number) =>
   google('files', 'storage.buckets.ensure', {
     name: 'acme-files',
     project: 'acme-shop',
+    location: 'US',
     labels: { round: `r${round}` },
   });
 const standing = rewinding(() => openShop([bucket(0)]));

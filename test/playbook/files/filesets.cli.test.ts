@@ -13,7 +13,7 @@ const bucket = {
   step: 'bucket',
   action: 'google.storage.buckets.ensure',
   protect: false,
-  input: { name: 'acme-site', project: 'acme-logs' },
+  input: { name: 'acme-site', project: 'acme-logs', location: 'US' },
 };
 const pages = (input: object = {}, from = 'filesets.site') => ({
   step: 'page',

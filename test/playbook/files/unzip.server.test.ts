@@ -14,7 +14,11 @@ it('unzip accepts an archive, and restores its contents and modes', async () => 
   chmodSync(join(cloud.folder, 'code/bin/start'), 0o700);
   const input = { bucket: 'acme-code', name: 'app.zip', archive: '{{ filesets.code }}' };
   const workflow = [
-    { step: 'bucket', action: 'google.storage.buckets.ensure', input: { name: 'acme-code', project: 'acme-shop' } },
+    {
+      step: 'bucket',
+      action: 'google.storage.buckets.ensure',
+      input: { name: 'acme-code', project: 'acme-shop', location: 'US' },
+    },
     { step: 'zip', action: 'google.storage.buckets.objects.ensure', input },
   ];
   const head = { apiVersion: 'infra/v1', metadata: { name: 'app' }, filesets: { code: { folder: 'code' } } };

@@ -10,7 +10,13 @@ export const instance = (tool = {}, fields = {}) =>
   google('main', 'sqladmin.instances.ensure', { name: SQL, ...fields }, tool);
 export const database = (tool = {}) =>
   google('orders', 'sqladmin.instances.databases.ensure', { name: `${SQL}/databases/orders` }, tool);
-export const user = (tool = {}) => google('app', 'sqladmin.instances.users.ensure', { name: `${SQL}/users/app` }, tool);
+export const user = (tool = {}) =>
+  google(
+    'app',
+    'sqladmin.instances.users.ensure',
+    { name: `${SQL}/users/app`, password: "{{ 'correct-horse-9' | secret }}" },
+    tool,
+  );
 export const topic = (id: string, ...depends_on: string[]) =>
   google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` }, {}, { depends_on });
 export const grant = (resource: string, step = 'ann') =>

@@ -14,7 +14,11 @@ export const ssh = (more: object = {}, tool = {}) =>
     },
     tool,
   );
-export const bucket = google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' });
+export const bucket = google('files', 'storage.buckets.ensure', {
+  name: 'acme-files',
+  project: 'acme-shop',
+  location: 'US',
+});
 
 export const patchFirewall = (cloud: Cloud, body: object) =>
   byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, body);

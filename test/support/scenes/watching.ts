@@ -18,7 +18,12 @@ export const STEPS = [
     allowed: [{ IPProtocol: 'tcp' }],
     sourceRanges: ['10.0.0.0/8'],
   }),
-  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', labels: { team: 'web' } }),
+  google('files', 'storage.buckets.ensure', {
+    name: 'acme-files',
+    project: 'acme-shop',
+    location: 'US',
+    labels: { team: 'web' },
+  }),
   google('key', 'secretmanager.secrets.ensure', { name: `${SHOP}/secrets/key`, replication: { automatic: {} } }),
 ];
 

@@ -168,7 +168,7 @@ test('a dangerous change gets the undo alone, unless the undo makes data expire'
   expect(await printed(cloud)).toMatchObject({ undo: ['plan playbook.yaml --revert'], accept: [] });
 
   const lifecycle = { rule: [{ action: { type: 'Delete' }, condition: { age: 30 } }] };
-  const input = { name: 'acme-logs', project: 'acme-shop', lifecycle, versioning: { enabled: true } };
+  const input = { name: 'acme-logs', project: 'acme-shop', location: 'US', lifecycle, versioning: { enabled: true } };
   cloud.declare([...steps(), google('logs', 'storage.buckets.ensure', input)]);
   await cloud.applied();
   const patchLogs = (body: object) => byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-logs', body);

@@ -130,8 +130,16 @@ test("a stack's own orphans get the warning and the backup too", async () => {
     ORDERS,
     google('sql', 'sqladmin.instances.ensure', instance(`${SHOP}/instances/old`), unprotected),
     google('db', 'sqladmin.instances.databases.ensure', { name: `${SHOP}/instances/old/databases/shop` }, unprotected),
-    google('user', 'sqladmin.instances.users.ensure', { name: `${SHOP}/instances/old/users/shop` }),
-    google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' }, unprotected),
+    google('user', 'sqladmin.instances.users.ensure', {
+      name: `${SHOP}/instances/old/users/shop`,
+      password: "{{ 'correct-horse-9' | secret }}",
+    }),
+    google(
+      'files',
+      'storage.buckets.ensure',
+      { name: 'acme-files', project: 'acme-shop', location: 'US' },
+      unprotected,
+    ),
   ]);
   await grant(cloud, { 'roles/cloudsql.client': [robot('shop')], 'roles/editor': [robot('legacy')] });
   cloud.declare([ORDERS]);

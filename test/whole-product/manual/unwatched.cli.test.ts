@@ -12,7 +12,7 @@ const PAGE = readFileSync(new URL('../../../docs/guides/drift.md', import.meta.u
 const SECTION = PAGE.split("## What the nightly jobs don't see")[1] ?? '';
 const OWNED = [
   google('key', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } }),
-  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: ID }),
+  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: ID, location: 'US' }),
 ];
 
 interface Row {

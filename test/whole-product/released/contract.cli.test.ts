@@ -13,7 +13,7 @@ import { lostKeys } from './lost-keys.ts';
 const WITHDRAWN: Readonly<Record<string, readonly string[]>> = {};
 
 /** No run can give these any longer. */
-const WITHDRAWN_CODES: readonly string[] = ['PLAYBOOK_CHANGED', 'UNPROTECTED_DATA'];
+const WITHDRAWN_CODES: readonly string[] = ['OPEN_TO_EVERYBODY', 'PLAYBOOK_CHANGED', 'UNPROTECTED_DATA'];
 
 const rowsOf = (file: string) => linesOf(readFileSync(join(CONTRACT, file), 'utf8')).map((line) => line.split(' '));
 const schemaText = (name: string) => String(gunzipSync(readFileSync(join(CONTRACT, `${name}.schema.json.gz`))));

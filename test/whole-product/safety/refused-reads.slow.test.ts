@@ -22,7 +22,7 @@ const STEPS = [
     member: ANN,
   }),
   google('topic', 'pubsub.topics.ensure', { name: `${SHOP}/topics/orders` }),
-  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' }),
+  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', location: 'US' }),
   google('reader', 'iam.bindings.ensure', {
     resource: 'gs://acme-files',
     role: 'roles/storage.objectViewer',

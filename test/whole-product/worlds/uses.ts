@@ -140,7 +140,11 @@ export const USES = {
   'short-name': {
     removes: ['storage.b'],
     used: (name) => [
-      released({ step: name, action: 'google.storage.buckets.ensure', input: { project: PROJECT_ID, name } }),
+      released({
+        step: name,
+        action: 'google.storage.buckets.ensure',
+        input: { project: PROJECT_ID, name, location: 'US' },
+      }),
     ],
     result: 'name',
     user: (bucketName) => google(USER, 'compute.backendBuckets', `${PROJECT}/global`, { bucketName }),

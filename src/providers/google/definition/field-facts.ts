@@ -64,8 +64,10 @@ export interface NewerForm {
 export interface FieldFacts {
   /** The value that the field's absence from a response means. */
   readonly absent?: Usual | typeof NEVER;
-  /** Google may omit that value even if a request has set it. So a plan takes the absent field for it. */
+  /** Google may omit that value even if a request has set it, as from an older resource. So a plan takes the absent field for it. */
   readonly omitsDefault?: true;
+  /** Google takes a `0` for the default, and may return that. Not for a zero that means "none" or "no limit". */
+  readonly zeroIsDefault?: true;
   /** The value that a create without the field sets, if that is not `absent`. A short import leaves it out. */
   readonly created?: Usual | typeof VARIES | typeof PICKED | typeof FOLLOWED;
   /** The field has its default only while the object around it exists. */

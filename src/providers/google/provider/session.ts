@@ -1,7 +1,13 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { hideLike } from '../../../core/secrets/secret-keys.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
-import { type Assessment, joinAssessments, NO_OBJECTION, type Write } from '../../../core/steps/write-assessment.ts';
+import {
+  type Assessment,
+  joinAssessments,
+  NO_OBJECTION,
+  obstructed,
+  type Write,
+} from '../../../core/steps/write-assessment.ts';
 import { display, listAt, textAt } from '../../../core/values/value.ts';
 import { withDangers } from '../../kit/build-change.ts';
 import { about } from '../../kit/linking.ts';
@@ -15,6 +21,7 @@ import { ancestryOf, checkGuardLive } from '../guard.ts';
 import { noTree } from '../link/folder-references.ts';
 import { type Answer, failedRead, type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { lookUpFolder } from '../read-kit/folder-path.ts';
+import { earlyCertificateSwitch } from '../services/certificate-switch.ts';
 
 export function openGoogleSession(reads: Reads): ReadSession {
   return {
@@ -46,6 +53,8 @@ export function openGoogleSession(reads: Reads): ReadSession {
 async function assess(write: Write, target: Target, reads: Reads): Promise<Assessment> {
   const { declaration } = target;
   const own = (await kindOf(declaration).assess?.(write, target, reads)) ?? NO_OBJECTION;
+  if (write.kind === 'update')
+    return joinAssessments(own, obstructed(...(await earlyCertificateSwitch(write.live, target, reads))));
   if (write.kind !== 'delete' || declaration.replacedBy === undefined) return own;
   const { assessReplacement } = await import('./replacement-checks.ts');
   return joinAssessments(own, await assessReplacement(declaration, declaration.replacedBy, write.live, reads));

@@ -162,7 +162,7 @@ it('prunes from facts, and keeps a bucket', async () => {
     subnet(),
     topic(),
     google('budget', 'billingbudgets.budgets.ensure', BUDGET),
-    google('bucket', 'storage.buckets.ensure', { name: 'kept', project: 'acme-logs' }),
+    google('bucket', 'storage.buckets.ensure', { name: 'kept', project: 'acme-logs', location: 'US' }),
   ]);
   cloud.write({ steps: [topic()], defaults: { stack: 'prod' } });
   cloud.resetRequests();
@@ -184,7 +184,7 @@ it('runs under exec', async () => {
 
 it.each([
   ['pubsub.topics.ensure', { name: `${FOREIGN_PROJECT}/topics/audit` }],
-  ['storage.buckets.ensure', { name: 'new', project: 'their-project' }],
+  ['storage.buckets.ensure', { name: 'new', project: 'their-project', location: 'US' }],
   ['storage.buckets.delete', { name: 'b/theirs' }],
   ['storage.buckets.managedFolders.ensure', { name: 'b/theirs/managedFolders/in' }],
   ['cloudresourcemanager.tagKeys.ensure', { parent: FOREIGN_PROJECT, shortName: 'env' }],

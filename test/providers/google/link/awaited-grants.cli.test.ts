@@ -71,6 +71,7 @@ describe('grants that no field names', () => {
       google('rule', 'compute.firewalls.ensure', {
         name: `${PROJECT}/global/firewalls/web`,
         allowed: [{ IPProtocol: 'tcp' }],
+        sourceRanges: ['10.0.0.0/8'],
         targetServiceAccounts: [EMAIL],
       }),
       google('site', 'storage.buckets.ensure', { name: 'acme-site', project: 'acme-logs', location: 'EU' }),

@@ -16,7 +16,7 @@ const job = (more: object) => google('it', 'cloudscheduler.jobs.ensure', { name:
 const inRegion = (region: string) => job({ name: `${P}/locations/${region}/jobs/nightly` });
 const disk = (zone: string) => google('it', 'compute.disks.ensure', { name: `${P}/zones/${zone}/disks/data` });
 const bucket = (more: object) =>
-  google('it', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', ...more });
+  google('it', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', location: 'US', ...more });
 const subnet = (region: string) =>
   google('it', 'compute.subnetworks.ensure', { project: 'acme-shop', region, name: 'web' });
 const limited = (limits: object) =>

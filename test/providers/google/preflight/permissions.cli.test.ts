@@ -69,7 +69,7 @@ describe('a caller who lacks one permission', () => {
     [
       'storage.buckets.create',
       'storage.editor',
-      google('it', 'storage.buckets.ensure', { project: 'acme-web', name: 'acme-files' }),
+      google('it', 'storage.buckets.ensure', { project: 'acme-web', name: 'acme-files', location: 'US' }),
     ],
     [CREATE, 'pubsub.editor', topic('audit')],
     [
@@ -138,7 +138,7 @@ describe('the questions', () => {
     [
       'bucket',
       ...[{}, { labels: { a: 'b' } }].map((more) =>
-        google('it', 'storage.buckets.ensure', { project: 'acme-web', name: 'acme-files', ...more }),
+        google('it', 'storage.buckets.ensure', { project: 'acme-web', name: 'acme-files', location: 'US', ...more }),
       ),
       'storage',
     ],

@@ -94,7 +94,11 @@ describe('a replacement is blocked', () => {
   });
 
   it('when the create lacks an input that no read shows', async () => {
-    const bucket = google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files' });
+    const bucket = google('bucket', 'storage.buckets.ensure', {
+      project: 'acme-logs',
+      name: 'acme-files',
+      location: 'US',
+    });
     const object = (input = {}) =>
       google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-files', name: 'a', ...input }, { protect: false });
     const cloud = await openProjectWith([bucket, object({ content: 'text' })]);

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import { expectExit, stepAt } from '../../../support/cloud/google.ts';
+import { Cloud, expectExit, stepAt } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
-import { openProject, PROJECT } from '../../../support/cloud/resources.ts';
+import { applySteps, openProject, openProjectWith, PROJECT } from '../../../support/cloud/resources.ts';
+import { infraInside } from '../../../support/program/cli-host.ts';
+import { blockedBy } from '../support/edits.ts';
 
 const [INSTANCE, CLUSTER] = [`${PROJECT}/instances/db`, `${PROJECT}/locations/europe-west1/clusters/db`];
 const password = '{{ steps.version.value }}';
@@ -17,8 +19,6 @@ const initial = (initialUser: object) => ['alloydb.clusters', { name: `${CLUSTER
 const WARNING = /signs in by password, and has none/;
 
 test.each([
-  [...ofSql({}), true],
-  [...ofSql({ type: 'BUILT_IN' }), true],
   [...ofSql({ password }), false],
   [...ofSql({ name: `${INSTANCE}/users/ann@acme.example`, type: 'CLOUD_IAM_USER' }), false],
   [...ofSql({ name: `${INSTANCE}/users/ops@acme.example`, type: 'CLOUD_IAM_GROUP' }), false],
@@ -38,10 +38,31 @@ test.each([
   expect([change, warnings.length]).toEqual(['create', Number(isWarned)]);
 });
 
-test('a user that exists gets no warning', async () => {
+test.each([{}, { type: 'BUILT_IN' }, { password: null }])('a new Cloud SQL user with %j is refused', async (fields) => {
   const cloud = await openProject();
-  const [kind, input] = ofSql({});
+  const [kind, input] = ofSql(fields);
   cloud.declare([...AROUND.slice(2, 3), google('it', `${kind}.ensure`, input)]);
-  await cloud.applied();
-  expect(JSON.stringify((await cloud.plan()).plan)).not.toMatch(WARNING);
+  expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject(blockedBy('password: "{{ env.DB_PASSWORD }}"'));
+  await cloud.converge();
+  expect(cloud.writes.filter((write) => write.includes('/users'))).toEqual([]);
+});
+
+test('the password that the refusal asks for creates the user', async () => {
+  const { emulator } = await openProject();
+  const cloud = new Cloud(emulator, (argv, options) =>
+    infraInside(argv, { ...options, env: { ...options?.env, DB_PASSWORD: 'correct-horse-9' } }),
+  );
+  cloud.writeText('.config/infra/config.yaml', 'expose_env: [DB_PASSWORD]');
+  const [kind, input] = ofSql({ password: '{{ env.DB_PASSWORD }}' });
+  const { writes } = await applySteps(cloud, [...AROUND.slice(2, 3), google('it', `${kind}.ensure`, input)]);
+  expect(writes.at(-1)?.body).toEqual({ name: 'app', password: 'correct-horse-9' });
+});
+
+test('a user that exists needs no password in its step', async () => {
+  const cloud = await openProjectWith(AROUND.slice(2, 3));
+  await cloud.outOfBand('POST', `/v1/${INSTANCE}/users`, { name: 'app' }, 'sqladmin');
+  const [kind, input] = ofSql({ databaseRoles: ['reader'] });
+  const { plan } = await applySteps(cloud, [...AROUND.slice(2, 3), google('it', `${kind}.ensure`, input)]);
+  expect(stepAt(plan, 'it').change).toBe('update');
+  expect(JSON.stringify(plan)).not.toMatch(WARNING);
 });

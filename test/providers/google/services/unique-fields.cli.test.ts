@@ -15,7 +15,7 @@ const DATABASE = google(
 const BUCKET = google(
   'files',
   'storage.buckets.ensure',
-  { name: 'b/acme-files', project: 'acme-logs' },
+  { name: 'b/acme-files', project: 'acme-logs', location: 'US' },
   { protect: false },
 );
 const [DAILY, WEEKLY] = [{ dailyRecurrence: {} }, { weeklyRecurrence: { day: 'MONDAY' } }];

@@ -44,7 +44,11 @@ const PROJECT = google('project', 'cloudresourcemanager.projects.ensure', { proj
 test.each([
   ['the log', 'orphans', PROJECT],
   ['a search', 'orphans --unmanaged', ORDERS],
-  ['a bucket', 'drift', google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' })],
+  [
+    'a bucket',
+    'drift',
+    google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop', location: 'US' }),
+  ],
   [
     'a secret',
     'drift',

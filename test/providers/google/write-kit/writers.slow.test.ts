@@ -240,7 +240,7 @@ describe('the other waits of a write', () => {
   test('an upload that is sent again carries the metadata as it is now', async () => {
     const path = '/storage/v1/b/acme-site/o/index.html';
     const steps = (content: string) => [
-      google('bucket', 'storage.buckets.ensure', { name: 'acme-site', project: 'acme-base' }),
+      google('bucket', 'storage.buckets.ensure', { name: 'acme-site', project: 'acme-base', location: 'US' }),
       google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-site', name: 'index.html', content }),
     ];
     const { rig, house } = await openHouseWith(...steps('old'));

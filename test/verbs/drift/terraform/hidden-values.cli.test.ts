@@ -159,7 +159,7 @@ test("a marked item of a project's metadata, and an object's content, are compar
   ];
   const cloud = await openShop([
     google('item', 'compute.projects.metadata.ensure', { ...item, value: 'Canary1' }),
-    google('notes', 'storage.buckets.ensure', { name: 'acme-notes', project: 'acme-shop' }),
+    google('notes', 'storage.buckets.ensure', { name: 'acme-notes', project: 'acme-shop', location: 'US' }),
     google('a', 'storage.buckets.objects.ensure', { ...object, content: 'Canary1' }),
   ]);
   const verdictsWith = async (text: string) => {

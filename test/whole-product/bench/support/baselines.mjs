@@ -9,7 +9,7 @@ const EACH = 25;
 /** Google fills in undeclared fields of most of these. */
 const KINDS = {
   'pubsub.topics': { name: 'projects/$project/topics/$id' },
-  'storage.buckets': { name: '$id', project: '$project' },
+  'storage.buckets': { name: '$id', project: '$project', location: 'US' },
   'secretmanager.secrets': { name: 'projects/$project/secrets/$id', replication: { automatic: {} } },
   'compute.firewalls': {
     name: 'projects/$project/global/firewalls/$id',

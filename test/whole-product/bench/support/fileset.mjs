@@ -18,7 +18,7 @@ defaults:
 workflow:
   - step: bucket
     action: google.storage.buckets.ensure
-    input: { project: bench-project, name: bench-site }
+    input: { project: bench-project, name: bench-site, location: US }
   - step: page
     loop: { in: "{{ filesets.site }}", iterator: f }
     action: google.storage.buckets.objects.ensure

@@ -89,7 +89,7 @@ function objects(cwd, origin, size) {
   for (const number of numbers(size)) write(cwd, `public/page-${number}.html`, `<p>Page ${number}</p>`);
   const page = { bucket: 'bench-site', name: '{{ iter.page.key }}', file: '{{ iter.page.value }}' };
   const workflow = [
-    ensure('bucket', 'storage.buckets', { project: PROJECT, name: 'bench-site' }),
+    ensure('bucket', 'storage.buckets', { project: PROJECT, name: 'bench-site', location: 'US' }),
     { ...ensure('page', 'storage.buckets.objects', page), loop: { in: '{{ filesets.site }}', iterator: 'page' } },
   ];
   return write(cwd, 'site.yaml', playbook(origin, 'bench', workflow, { filesets: { site: { folder: 'public' } } }));

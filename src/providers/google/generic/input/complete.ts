@@ -39,7 +39,7 @@ function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort:
     if (project !== undefined) added['parent'] = `projects/${project}`;
   }
   const { placeField } = shortForm;
-  // A bucket has only a short name. Google chooses its location, unless the step takes a key of place.
+  // A bucket has only a short name. If its step takes no key of place, only a create needs the location.
   const needsPlace = naming.context === undefined ? isShort : completion.used.size > 0;
   if (placeField === undefined || placeField in input || verb !== 'ensure' || !needsPlace)
     return { ...input, ...added };

@@ -4,6 +4,7 @@ import { fingerprint, PRESENT } from '../../../../core/changes/baseline.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { isAtOrBelow, type Keys, memberAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, memberOf, objectOf, omit, onceWeakly } from '../../../../core/values/value.ts';
+import { asksForDefault } from '../model/defaults.ts';
 import type { Derivation, Rules } from '../model/kind-rules.ts';
 import {
   type Changed,
@@ -56,7 +57,8 @@ export function withDerived(input: MergeInput, object: FieldNode, declared: Json
     const field = derivedFieldOf(object, result, rule);
     const value = memberAt(declared, rule.keys);
     if (value === undefined) return followSource(input, field, result);
-    return value === null ? asCleared(field, result) : result;
+    if (value === null) return asCleared(field, result);
+    return asksForDefault(value, field.node.field) ? asDefault(input, field, result) : result;
   }, merged);
 }
 
@@ -77,14 +79,25 @@ function derivedFieldOf(object: FieldNode, merged: Merged, rule: PlacedRule): De
  * that a person has chosen stays, and gets a note if it matched the old source.
  */
 function followSource(input: MergeInput, field: DerivedField, merged: Merged): Merged {
-  const { rule, node, next, isOutdated } = field;
+  const { rule, node, isOutdated } = field;
   const isCarried = node.live !== undefined && memberAt(merged.next, rule.keys) !== undefined;
   if (!isCarried || isOfStep(input, node)) return merged;
   const about = { path: node.path, source: rule.from };
   const leftBehind: MergeNote[] = isOutdated ? [{ kind: 'left behind', ...about }] : [];
   if (rule.isNeverStored) return withFindings(merged, leftBehind);
   if (isChosenByPerson(input, field)) return withFindings(merged, [{ kind: 'chosen', path: node.path }, ...leftBehind]);
-  if (!isOutdated) return merged;
+  return isOutdated ? withNextValue(input, field, merged) : merged;
+}
+
+/** A declared zero that asks for Google's own value follows its source too. */
+function asDefault(input: MergeInput, field: DerivedField, merged: Merged): Merged {
+  if (!field.fitsSource) return merged;
+  const kept = withLiveValue(field, merged);
+  return field.isOutdated ? withNextValue(input, field, kept) : kept;
+}
+
+function withNextValue(input: MergeInput, { rule, node, next }: DerivedField, merged: Merged): Merged {
+  const about = { path: node.path, source: rule.from };
   const before = shownLive(input, node) ?? null;
   return {
     ...merged,
@@ -123,10 +136,13 @@ function isUndo({ node, after }: Changed): boolean {
 }
 
 /** `null` asks for Google's own value. If the field has that already, there is nothing to clear. */
-function asCleared({ rule, node, fitsSource, isOutdated }: DerivedField, merged: Merged): Merged {
-  const { path, live } = node;
+function asCleared(field: DerivedField, merged: Merged): Merged {
+  const { rule, fitsSource, isOutdated } = field;
   const hasGooglesValue = fitsSource && !isOutdated && !rule.isNeverStored;
-  if (!hasGooglesValue || memberAt(merged.managed, rule.keys) !== null) return merged;
+  return hasGooglesValue && memberAt(merged.managed, rule.keys) === null ? withLiveValue(field, merged) : merged;
+}
+
+function withLiveValue({ rule, node: { path, live } }: DerivedField, merged: Merged): Merged {
   return {
     ...merged,
     next: withMember(merged.next, rule.keys, live),

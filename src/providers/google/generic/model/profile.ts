@@ -93,7 +93,7 @@ export const profileOf = onceWeakly((field: Field): Profile => {
       return ofTable?.when === undefined ? inWrittenObject(field) : generated;
     },
     isDefaultOmitted: facts.omitsDefault === true || ofTable?.omitted === true,
-    zero: row?.zero,
+    zero: facts.zeroIsDefault ? 'default' : row?.zero,
     needsHolder: facts.needsHolder ?? ((listed === undefined || isPicked) && !holdsWithoutHolder(row, path)),
     isNeverImplied: facts.absent === NEVER,
     isPicked,

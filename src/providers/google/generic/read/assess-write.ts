@@ -32,10 +32,9 @@ import { derivedRemarks, writeOnlyNotes } from './live-warnings.ts';
 import { earlyLinkOfCreate, earlyLinksOfUpdate } from './mutual-references.ts';
 
 export function assessCreate(resource: Resource, replaces: PresentObservation | null): Assessment {
-  const { name, rules, fields } = resource;
-  const refusal = rules.create.refusal?.(fields, name);
-  if (refusal != null) return obstructed(diagnostic('INVALID_VALUE', refusal.detail, { hint: refusal.hint }));
+  const { rules, fields } = resource;
   const obstacle =
+    whyCreateIsRefused(resource) ??
     whyNameIsGiven(resource, replaces !== null) ??
     earlyLinkOfCreate(resource) ??
     (replaces && unconfirmedVersion(resource));
@@ -53,6 +52,11 @@ export function assessCreate(resource: Resource, replaces: PresentObservation | 
       ...unmatchedNames(resource, null),
     ],
   };
+}
+
+export function whyCreateIsRefused({ rules, fields, name }: Resource): Diagnostic | null {
+  const refusal = rules.create.refusal?.(fields, name);
+  return refusal == null ? null : diagnostic(refusal.code ?? 'INVALID_VALUE', refusal.detail, { hint: refusal.hint });
 }
 
 /** `isSent` says whether an update has a new value of the field. */

@@ -172,10 +172,10 @@ function needsTagBinding(path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', detail, { hint });
 }
 
-function refusedUpdate({ rules, name }: Resource, { input: { live }, merged }: Decided): Diagnostic[] {
+function refusedUpdate({ rules, name, fields }: Resource, { input: { live }, merged }: Decided): Diagnostic[] {
   const kept = omit(live, Object.keys(objectOf(merged.managed)));
-  const refusal = rules.update.refusal?.({ ...kept, ...objectOf(merged.next) }, live, name);
-  return refusal == null ? [] : [diagnostic('UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
+  const refusal = rules.update.refusal?.({ ...kept, ...objectOf(merged.next) }, live, name, fields);
+  return refusal == null ? [] : [diagnostic(refusal.code ?? 'UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
 }
 
 export function hasDelete({ collection, rules, name }: Resource): boolean {

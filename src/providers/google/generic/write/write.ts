@@ -34,6 +34,7 @@ import {
   writesAround,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
+import { whyCreateIsRefused } from '../read/assess-write.ts';
 import { canRestore, withProjectNumber } from '../read/observe.ts';
 import { carriedTexts, fieldsAlong, liveSecrets } from '../secrets/live-secrets.ts';
 import {
@@ -93,6 +94,7 @@ class Writer {
   readonly #secrets: OpenSecrets;
   /** The resource with its secrets, to build requests from. */
   readonly #toSend: Resource;
+  readonly #discarded: JsonObject;
   readonly #reader: LiveReader;
   readonly #startedAt = Date.now();
   /** The create has restored a resource, or found one that no response attributes to this step. */
@@ -111,7 +113,9 @@ class Writer {
       isLeftBehind: async () => (await this.#reader.read()).kind === 'found',
     });
     const takesString = (keys: Keys) => fieldsAlong(resource.schema, keys).at(-1)?.type === 'text';
-    this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired), takesString));
+    const filled = secrets.fill(displayObject(resource.desired), takesString);
+    this.#discarded = (operation.change === 'create' && resource.rules.create.discardedSecrets?.(filled)) || {};
+    this.#toSend = new Resource(resource.collection, { ...filled, ...this.#discarded });
   }
 
   async apply(): Promise<WriteResult> {
@@ -164,11 +168,11 @@ class Writer {
   }
 
   #scrub(why: Diagnostic): Diagnostic {
-    if (this.#reader.lastSeen === null) return this.#secrets.scrub(why);
+    if (this.#reader.lastSeen === null) return this.#secrets.scrub(why, [this.#discarded]);
     const { schema } = this.#resource;
     const { input, merged } = mergeBehind(this.#reader.lastSeen);
     const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}], hidden: input.memory?.hidden });
-    const scrubbed = this.#secrets.scrub(why, [...secrets.values()]);
+    const scrubbed = this.#secrets.scrub(why, [...secrets.values(), this.#discarded]);
     return scrubRefusal(scrubbed, carriedTexts(input.live, schema, merged.seen ?? null));
   }
 
@@ -244,6 +248,9 @@ class Writer {
 
   /** Retries a create only after a read has shown that the attempt without a response created nothing. */
   async #sendCreate(blank: Live): Promise<WriteResult> {
+    // The plan could not judge the values that were unknown.
+    const refusal = whyCreateIsRefused(this.#resource);
+    if (refusal !== null) return notSent(this.#operation, refusal);
     const numbered = await withProjectNumber(this.#toSend, this.#reader.reads(true));
     if (numbered.kind === 'failed') return failed(this.#operation, numbered.why);
     const create = createWrite(numbered.value);

@@ -8,7 +8,7 @@ import { copiesObjects } from '../storage/object-sources.ts';
 
 export const service = describeService('aiplatform', {
   product: 'Vertex AI',
-  fields: { serviceAccount: { created: VARIES } },
+  fields: { serviceAccount: { created: VARIES }, offlineStorageTtlDays: { zeroIsDefault: true } },
 });
 
 const FEATURE_TTL = expiresByDefault(4000);

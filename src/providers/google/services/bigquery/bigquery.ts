@@ -54,6 +54,7 @@ export const service = describeService('bigquery', {
     storageBillingModel: { absent: 'LOGICAL', inherited: true },
     '**.fields.mode': { absent: 'NULLABLE', created: VARIES, limits: { values: ['NULLABLE', 'REQUIRED', 'REPEATED'] } },
     'datasetReference tableReference': { outputOnly: true },
+    '**.containerRequestConcurrency': { zeroIsDefault: true },
   },
 });
 

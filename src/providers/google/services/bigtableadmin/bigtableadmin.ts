@@ -5,7 +5,10 @@ import { type Completion, refine } from '../../generic/model/kind-rules.ts';
 import type { Contents } from '../../generic/model/refused-delete.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
-export const service = describeService('bigtableadmin', { product: 'Bigtable' });
+export const service = describeService('bigtableadmin', {
+  product: 'Bigtable',
+  fields: { '**.storageUtilizationGibPerNode': { zeroIsDefault: true } },
+});
 
 const protectedIn = (kind: string, what: string): Contents => ({
   kind,

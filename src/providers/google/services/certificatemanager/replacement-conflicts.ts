@@ -1,4 +1,4 @@
-import { domainsAt, isNot, type Successors, share } from '../../definition/replacement-conflicts.ts';
+import { isNot, type Successors } from '../../definition/replacement-conflicts.ts';
 
 export const successors: Successors = {
   'certificatemanager.certificates': {
@@ -7,7 +7,7 @@ export const successors: Successors = {
       useBoth: 'list both certificates in the map entry or the proxy',
       startsIdle: ({ managed }) => managed != null,
       isIdle: isNot('managed.state', 'ACTIVE'),
-      takesOver: (old, next) => share(domainsAt('managed.domains', 'sanDnsnames'), old, next),
+      blocksEarlySwitch: true,
     },
   },
 };

@@ -12,7 +12,10 @@ export const service = describeService('cloudscheduler', {
   idForms: { jobs: lettersAnd('-_', 500) },
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['jobs'] },
   fields: {
-    attemptDeadline: pinned(given(({ holder }) => (holder['httpTarget'] ? '180s' : undefined))),
+    attemptDeadline: {
+      ...pinned(given(({ holder }) => (holder['httpTarget'] ? '180s' : undefined))),
+      zeroIsDefault: true,
+    },
     timeZone: { absent: 'Etc/UTC' },
     '**.headers.User-Agent': { absent: /^(Google-Cloud-Scheduler$|AppEngine-Google;)/ },
     '**.headers.Content-Type': { absent: 'application/octet-stream' },

@@ -57,7 +57,11 @@ export const service = describeService('compute', {
     'region zone status': { outputOnly: true },
     'logConfig.enable **.logConfig iap': { absent: ZERO },
     '**.networkTier': { absent: 'PREMIUM', inherited: true },
-    '**.stackType': { absent: 'IPV4_ONLY' },
+    '**.stackType': { absent: 'IPV4_ONLY', omitsDefault: true },
+    // A resource that is older than one of these fields lacks it.
+    'gatewayIpVersion quicOverride **.predictiveMethod bgp.keepaliveInterval': { omitsDefault: true },
+    '**.udpIdleTimeoutSec **.icmpIdleTimeoutSec **.tcpEstablishedIdleTimeoutSec': { omitsDefault: true },
+    '**.tcpTransitoryIdleTimeoutSec': { omitsDefault: true },
     '**.compressionMode': { absent: 'DISABLED' },
     'serverBinding.type': { alwaysWritten: true },
     maintenanceInterval: { alwaysWritten: true },

@@ -1,4 +1,5 @@
-import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { objectsAt } from '../../../../core/value-paths.ts';
+import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { inEachElement, protects } from '../../../kit/dangers.ts';
 import { withOmitted } from '../../generic/model/hooks.ts';
 import { inherit } from '../../generic/model/inherit.ts';
@@ -9,9 +10,12 @@ import { COMPUTE_LINKS } from './resource-users.ts';
 import {
   DENIES,
   DENIES_BY_PRIORITY,
+  EVERYWHERE,
   LOSES_PORTS,
   LOSES_TARGETS_IN_POLICY,
+  lacks,
   lostDenial,
+  needsSource,
   OPEN_SOURCES,
   overridesDeny,
 } from './traffic-rules.ts';
@@ -24,8 +28,32 @@ const permissions = { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['co
 export const isBuiltInRule = ({ priority }: JsonObject) => Number(priority) > 2_147_483_540;
 const RULES = { key: 'priority', isBuiltIn: isBuiltInRule, weakens: overridesDeny, lossOf: lostDenial };
 
+/** Each list of `match` that begins with `src` is a source. A `match` that is unknown until apply is a string. */
+function allowsWithoutSource({ action, direction, match }: JsonObject): boolean {
+  if (action !== 'allow' || (direction ?? 'INGRESS') !== 'INGRESS' || typeof match === 'string') return false;
+  const lists = Object.keys(objectOf(match)).filter((key) => /^src\w+s$/.test(key));
+  return lacks(objectOf(match), lists);
+}
+
+function whyWithoutSource(rules: readonly JsonObject[]) {
+  const open = rules.find(allowsWithoutSource);
+  if (open === undefined) return null;
+  const subject = open['priority'] == null ? 'This ingress rule' : `The ingress rule ${open['priority']}`;
+  return needsSource(subject, 'match: { srcIpRanges: [203.0.113.0/24] }', `srcIpRanges: [${EVERYWHERE}]`);
+}
+
+/** An update writes only the rules that change. */
+function whyRuleOpens(next: JsonObject, live: JsonObject) {
+  const open = objectsAt(live, 'rules').filter(allowsWithoutSource);
+  const isAsLive = (rule: JsonObject) =>
+    open.some(({ priority, match }) => priority === rule['priority'] && jsonEquals(match, rule['match']));
+  return whyWithoutSource(objectsAt(next, 'rules').filter((rule) => !isAsLive(rule)));
+}
+
 const policy = refine('compute.firewallPolicies', {
   example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
+  create: { refusal: (fields) => whyRuleOpens(fields, {}) },
+  update: { refusal: whyRuleOpens },
   changes: { fixed: ['shortName', 'policyType'] },
   lists: {
     // The two kinds below add elements, and Google adds default rules.
@@ -62,6 +90,8 @@ const rule = refine('compute.firewallPolicies.rules', {
     match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
   },
   traits: { isElement: true },
+  create: { refusal: (fields) => whyWithoutSource([fields]) },
+  update: { refusal: (next) => whyWithoutSource([next]) },
   naming: {
     aliases: { firewallPolicy: ['policy'], name: ['priority'] },
     part: { of: policy.kind, list: 'rules', key: 'priority', type: 'FirewallPolicyRule' },

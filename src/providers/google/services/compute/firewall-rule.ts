@@ -11,7 +11,6 @@ import {
 import { containsPorts, containsRange } from '../../../kit/access-narrowing.ts';
 import { gainedIn, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { type DangerRule, type DangerText, isInternet, protects, trafficText } from '../../../kit/dangers.ts';
-import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { given, pinned } from '../../definition/field-facts.ts';
 import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { defaultNetworkOf } from './fields.ts';
@@ -26,6 +25,7 @@ import {
   lacks,
   losesAll,
   MACHINE_TARGETS,
+  needsSource,
   OPEN_SOURCES,
   portsIn,
   protocolName,
@@ -37,12 +37,21 @@ export const sameProtocol: Same = (declared, live) => protocolName(String(declar
 
 const isEgress = ({ direction }: JsonObject) => direction === 'EGRESS';
 
-function warnIfOpen(rule: ValueObject): LinkProblem[] {
-  if (rule['direction'] === 'EGRESS' || lacks(rule, ['allowed']) || !hasNoSource(rule)) return [];
-  const detail = 'This ingress rule declares no source. Without one, it is open to everybody (0.0.0.0/0).';
-  const hint =
-    'Declare sourceRanges, sourceTags or sourceServiceAccounts. For everybody, write sourceRanges: [0.0.0.0/0].';
-  return [{ ...problem([], detail, 'OPEN_TO_EVERYBODY', hint), isFormat: true, isDoubt: true }];
+const allowsIngress = (rule: JsonObject) => (rule['direction'] ?? 'INGRESS') === 'INGRESS' && !lacks(rule, ['allowed']);
+
+const NEEDS_SOURCE = needsSource(
+  'This ingress rule',
+  'sourceRanges: [203.0.113.0/24]',
+  `sourceRanges: [${EVERYWHERE}]`,
+);
+
+/** Google writes the range of everybody into a rule that has no source. */
+const isOpenByDefault = (rule: JsonObject) => hasNoSource(rule) || jsonEquals(rule['sourceRanges'], [EVERYWHERE]);
+
+/** A step may leave the sources to others: it then keeps the live ones, or manages nothing that the rule allows. */
+function whyUpdateOpens(next: JsonObject, live: JsonObject, _name: string, declared: JsonObject) {
+  if (!allowsIngress(next) || !hasNoSource(declared) || !isOpenByDefault(next)) return null;
+  return isOpenByDefault(live) && lacks(declared, ['allowed']) ? null : NEEDS_SOURCE;
 }
 
 const openedByGoogle: Same = (_, live, __, rule) => hasNoSource(rule) && jsonEquals(live, ['0.0.0.0/0']);
@@ -115,7 +124,9 @@ export const refinement = refine('compute.firewalls', {
     allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
   },
   import: { reshape: withoutIdleLogs },
-  input: { check: (rule) => [...warnIfOpen(rule), ...warnIfLogsStayOff(rule)] },
+  input: { check: warnIfLogsStayOff },
+  create: { refusal: (rule) => (allowsIngress(rule) && hasNoSource(rule) ? NEEDS_SOURCE : null) },
+  update: { refusal: whyUpdateOpens },
   changes: {
     knownInDepth: true,
     changeable: ['logConfig'],

@@ -6,7 +6,6 @@ import {
   anyOf,
   clash,
   clashing,
-  domainsAt,
   isNot,
   orElse,
   type Successors,
@@ -16,7 +15,6 @@ import {
 } from '../../definition/replacement-conflicts.ts';
 
 const ONE_NAT = 'A NAT gateway for all ranges of all subnets is the only one of its network and region.';
-const DOMAINS = domainsAt('managed.domains', 'subjectAlternativeNames');
 
 export const successors: Successors = {
   'compute.addresses': {
@@ -121,7 +119,7 @@ export const successors: Successors = {
       startsIdle: ({ type, managed }) => type === 'MANAGED' || managed != null,
       // A certificate whose renewal has failed serves until it expires.
       isIdle: (live) => valuesIn(live, 'managed.status').some((status) => status.startsWith('PROVISIONING')),
-      takesOver: (old, next) => share(DOMAINS, old, next),
+      blocksEarlySwitch: true,
     },
   },
   'compute.subnetworks': {

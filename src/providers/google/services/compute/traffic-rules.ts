@@ -4,6 +4,7 @@ import { canonicalJson, type JsonObject, listOf, objectOf, type ValueObject } fr
 import { ALL_PORTS, containsPorts, implies, type Ports } from '../../../kit/access-narrowing.ts';
 import { guardsUntilDeleted } from '../../../kit/access-widening.ts';
 import { type DangerRule, denies, isInternet, opensToInternet } from '../../../kit/dangers.ts';
+import type { ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
 // The dangers that firewall rules, the rules of firewall policies and Cloud Armor's rules share.
 
@@ -212,6 +213,15 @@ export function lacks(rule: ValueObject, lists: readonly string[]): boolean {
 
 export function hasNoSource(rule: ValueObject): boolean {
   return lacks(rule, SOURCES);
+}
+
+/** The refusal of an ingress rule that allows, and has no source. `some` and `everybody` are lines to write. */
+export function needsSource(rule: string, some: string, everybody: string): ForeseenRefusal {
+  return {
+    code: 'MISSING_KEY',
+    detail: `${rule} has no source, which would let everybody in.`,
+    hint: `Name its sources, as in ${some}. For everybody, write ${everybody}. To let nobody in, remove the rule.`,
+  };
 }
 
 export function isOpen(rule: JsonObject): boolean {

@@ -14,6 +14,7 @@ export const service = describeService('dataproc', {
     'environmentConfig.executionConfig.serviceAccount runtimeConfig.version runtimeConfig.properties': {
       created: VARIES,
     },
+    '**.tgtLifetimeHours': { zeroIsDefault: true },
   },
 });
 

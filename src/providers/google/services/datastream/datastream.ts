@@ -5,7 +5,10 @@ import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('datastream', {
   product: 'Datastream',
-  fields: { 'destinationConfig.bigqueryDestinationConfig.merge': { absent: ZERO } },
+  fields: {
+    'destinationConfig.bigqueryDestinationConfig.merge': { absent: ZERO },
+    '**.maxConcurrentBackfillTasks **.maxConcurrentCdcTasks': { zeroIsDefault: true },
+  },
 });
 
 const connection = refine('datastream.privateConnections', {

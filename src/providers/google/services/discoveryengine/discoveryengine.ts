@@ -10,6 +10,7 @@ export const service = describeService('discoveryengine', {
   fields: {
     '**.defaultParsingConfig.digitalParsingConfig': { absent: ZERO },
     'solutionTypes observabilityConfig.observabilityEnabled': { created: VARIES },
+    '**.demoteContentWatchedPastDays': { zeroIsDefault: true },
   },
 });
 

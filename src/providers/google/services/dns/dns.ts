@@ -84,7 +84,7 @@ const zone = refine('dns.managedZones', {
   replacement: { needs: ['dnsName'] },
   fields: {
     privateVisibilityConfig: { absent: ZERO },
-    visibility: { absent: 'public' },
+    visibility: { absent: 'public', omitsDefault: true },
     // The console saves these with any edit, also while DNSSEC is off.
     'dnssecConfig.nonExistence': { absent: absentDenial, created: 'nsec3' },
     'dnssecConfig.defaultKeySpecs': { absent: anyOf(...DEFAULT_KEYS) },

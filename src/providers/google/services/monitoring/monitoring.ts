@@ -13,6 +13,7 @@ export const service = describeService('monitoring', {
   fields: {
     enabled: { absent: true },
     'conditions.name verificationStatus validity internalCheckers.state': { outputOnly: true },
+    'gridLayout.columns': { zeroIsDefault: true },
   },
 });
 

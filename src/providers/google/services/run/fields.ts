@@ -27,6 +27,7 @@ export const RUN_FIELDS: FieldTable = {
   '**.limits.cpu': { absent: LIMITS.cpu, needsHolder: true, alwaysWritten: true },
   '**.limits.memory': { absent: LIMITS.memory, needsHolder: true, alwaysWritten: true },
   '**.startupProbe **.livenessProbe **.readinessProbe': { isWhole: true },
+  'template.maxInstanceRequestConcurrency **.containerConcurrency **.secret.defaultMode': { zeroIsDefault: true },
   status: { outputOnly: true },
   'client clientVersion template.revision': { created: PICKED, moved: DEPLOYMENT },
   'startExecutionToken runExecutionToken spec.template.metadata.name': { moved: DEPLOYMENT },

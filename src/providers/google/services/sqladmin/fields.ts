@@ -74,6 +74,9 @@ export const INSTANCE_FIELDS: FieldTable = {
   'settings.retainBackupsOnDelete': { absent: ZERO },
   // Google returns 0 for any day, although Terraform's provider refuses it.
   'settings.maintenanceWindow.day': { absent: ZERO, limits: { min: 0, max: 7 } },
+  // An instance that is older than one of these settings lacks it, even after a request has set the default.
+  'settings.edition settings.availabilityType settings.connectorEnforcement': { omitsDefault: true },
+  'settings.replicationLagMaxSeconds settings.ipConfiguration.serverCaMode': { omitsDefault: true },
   'settings.activationPolicy': { absent: 'ALWAYS' },
   'settings.availabilityType': { absent: 'ZONAL' },
   'settings.dataDiskType': { absent: 'PD_SSD' },

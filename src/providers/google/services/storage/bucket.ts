@@ -59,6 +59,12 @@ const STORAGE_CLASSES = [
   'DURABLE_REDUCED_AVAILABILITY',
 ];
 
+const NEEDS_LOCATION: ForeseenRefusal = {
+  code: 'MISSING_KEY',
+  detail: `A new bucket needs "location". Without it, Google keeps the data in the US, and no update can move it.`,
+  hint: 'Write location: EU, location: US or a region in the input.',
+};
+
 export const refinement = refine('storage.buckets', {
   summary: '{storageClass}, {location}',
   shortForm: { placeField: 'location' },
@@ -70,7 +76,10 @@ export const refinement = refine('storage.buckets', {
   },
   naming: { context: { project: 'projectNumber' } },
   // A name that the project's list lacks may be another project's, so each new bucket is read before its create.
-  create: { answersAsRead: true, refusal: (fields, name) => whyLockIsRefused(fields, {}, name) },
+  create: {
+    answersAsRead: true,
+    refusal: (fields, name) => whyLockIsRefused(fields, {}, name) ?? (fields['location'] ? null : NEEDS_LOCATION),
+  },
   update: { refusal: whyLockIsRefused },
   changes: {
     knownInDepth: true,

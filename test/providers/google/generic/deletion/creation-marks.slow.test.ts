@@ -7,7 +7,12 @@ import { afterFirstRead, STALE } from '../../../support/writer.contract.ts';
 
 const BUCKET = '/storage/v1/b/acme-files';
 const bucket = (labels = {}) =>
-  google('it', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-base', labels }, { stack: 'pr-1' });
+  google(
+    'it',
+    'storage.buckets.ensure',
+    { name: 'acme-files', project: 'acme-base', location: 'US', labels },
+    { stack: 'pr-1' },
+  );
 const DELETE = google('it', 'storage.buckets.delete', { name: 'acme-files' }, { stack: 'pr-1' });
 
 async function open({ isEphemeral }: { readonly isEphemeral: boolean }) {

@@ -129,7 +129,7 @@ it.each<[string, string, Input, Input?]>([
   [
     'projects/acme-db/instances/main/users/a',
     'sqladmin.instances.users',
-    { parent: 'projects/acme-db/instances/main' },
+    { parent: 'projects/acme-db/instances/main', type: 'CLOUD_IAM_USER' },
   ],
   [
     `${P}/instances/main/drReplicas/failover`,

@@ -259,3 +259,29 @@ it.each([
   expect((await apply(edit)).bodies).toMatchObject([sent]);
   await expectNoDrift(cloud);
 });
+
+describe("a service's concurrency of 0, which asks for the default", () => {
+  const limited = (cpu: string, maxInstanceRequestConcurrency: number) => ({
+    template: {
+      maxInstanceRequestConcurrency,
+      containers: [{ image: 'gcr.io/acme-logs/web', resources: { limits: { cpu } } }],
+    },
+  });
+  const open = (fields: ReturnType<typeof limited>) =>
+    openWorkload('run.services', `${IN_REGION}/services/web`, fields);
+
+  it.each(['1', '2'])('is in effect after a create and after an update, with %s processors', async (cpu) => {
+    const { cloud, apply } = await open(limited(cpu, 0));
+    await expectNoDrift(cloud);
+    expect((await apply(limited(cpu, 10))).bodies).toHaveLength(1);
+    expect((await apply(limited(cpu, 0))).bodies).toHaveLength(1);
+    await expectNoDrift(cloud);
+  });
+
+  it('follows the processors', async () => {
+    const { apply } = await open(limited('1', 0));
+    expect((await apply(limited('500m', 0))).bodies).toMatchObject([
+      { template: { maxInstanceRequestConcurrency: 1 } },
+    ]);
+  });
+});

@@ -80,7 +80,7 @@ test('it keeps a field that protects data, as --prune does', async () => {
   const bucket = {
     step: 'logs',
     action: 'google.storage.buckets.ensure',
-    input: { name: 'acme-logs', project: 'acme-shop' },
+    input: { name: 'acme-logs', project: 'acme-shop', location: 'US' },
   };
   await apply([{ ...bucket, input: { ...bucket.input, versioning: { enabled: true } } }]);
   write([bucket]);

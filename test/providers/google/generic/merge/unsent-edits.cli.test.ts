@@ -29,7 +29,7 @@ const version = (length: number, revision = 1) =>
     generate: { length },
     revision,
   });
-const bucket = google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-site' });
+const bucket = google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-site', location: 'US' });
 const page = (input = {}, tool = {}) =>
   google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-site', name: 'index.html', ...input }, tool);
 

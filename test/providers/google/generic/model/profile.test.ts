@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Json, JsonObject } from '../../../../../src/core/values/value.ts';
 import { GENERIC_KINDS, RULE_BOOK } from '../../../../../src/providers/google/actions.ts';
 import { type FieldTable, ZERO } from '../../../../../src/providers/google/definition/field-facts.ts';
+import { asksForDefault } from '../../../../../src/providers/google/generic/model/defaults.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { profileOf, resetOf } from '../../../../../src/providers/google/generic/model/profile.ts';
 import { fieldOf } from '../../services/support/defaults.ts';
@@ -119,6 +120,7 @@ test("a field has the facts of its kind's row and of its service's", () => {
 
 test.each<[string, string, Json | undefined, Json | undefined, Json | undefined]>([
   ['pubsub.subscriptions', 'ackDeadlineSeconds', 10, 10, undefined],
+  ['alloydb.clusters', 'automatedBackupPolicy.enabled', false, false, undefined],
   ['storage.buckets', 'softDeletePolicy.retentionDurationSeconds', undefined, '604800', '604800'],
   ['container.clusters.nodePools', 'management.autoRepair', undefined, undefined, true],
   ['pubsub.subscriptions', 'expirationPolicy.ttl', undefined, undefined, '2678400s'],
@@ -216,4 +218,22 @@ test("no default that a clear may send is beyond its field's limits", () => {
   });
   expect(sent.length).toBeGreaterThan(100);
   expect(beyond.map(({ field, text }) => `${field.collection.kind} ${field.path} ${text}`)).toEqual([]);
+});
+
+test.each([
+  ['aiplatform.featurestores.entityTypes', 'offlineStorageTtlDays'],
+  ['bigquery.datasets.routines', 'externalRuntimeOptions.containerRequestConcurrency'],
+  [
+    'bigtableadmin.instances.clusters',
+    'clusterConfig.clusterAutoscalingConfig.autoscalingTargets.storageUtilizationGibPerNode',
+  ],
+  ['cloudscheduler.jobs', 'attemptDeadline'],
+  ['dataplex.dataScans', 'dataQualitySpec.rules.threshold'],
+  ['dataproc.clusters', 'config.securityConfig.kerberosConfig.tgtLifetimeHours'],
+  ['datastream.streams', 'sourceConfig.mysqlSourceConfig.maxConcurrentCdcTasks'],
+  ['monitoring.dashboards', 'gridLayout.columns'],
+  ['run.services', 'template.maxInstanceRequestConcurrency'],
+  ['websecurityscanner.scanConfigs', 'maxQps'],
+])('in %s, only a zero asks for the default of %s', (kind, path) => {
+  expect([0, 1].map((value) => asksForDefault(value, fieldOf(kind, path)))).toEqual([true, false]);
 });

@@ -149,7 +149,12 @@ describe('a resource is read alone', () => {
   it('where its read has an option that the list would not honour', async () => {
     const acl = [{ entity: 'allUsers', role: 'READER' }];
     const buckets = numbers(5).map((index) =>
-      google(`bucket_${index}`, 'storage.buckets.ensure', { name: `thing-${index}`, project: 'acme-logs', acl }),
+      google(`bucket_${index}`, 'storage.buckets.ensure', {
+        name: `thing-${index}`,
+        project: 'acme-logs',
+        location: 'US',
+        acl,
+      }),
     );
     const cloud = await openListed(buckets);
     await cloud.plan();

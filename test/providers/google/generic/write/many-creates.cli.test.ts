@@ -13,7 +13,12 @@ const numbers = (count: number) => Array.from({ length: count }, (_, index) => i
 const topic = (index: number) =>
   google(`topic_${index}`, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/topic-${index}`, labels });
 const bucket = (index: number) =>
-  google(`bucket_${index}`, 'storage.buckets.ensure', { name: `thing-${index}`, project: 'acme-logs', labels });
+  google(`bucket_${index}`, 'storage.buckets.ensure', {
+    name: `thing-${index}`,
+    project: 'acme-logs',
+    location: 'US',
+    labels,
+  });
 const secret = (index: number) =>
   google(`secret_${index}`, 'secretmanager.secrets.ensure', {
     name: `${PROJECT}/secrets/thing-${index}`,

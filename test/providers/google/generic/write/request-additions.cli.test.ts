@@ -10,7 +10,7 @@ it("names the step's own option in an update, although no rule knows it", async 
     google(
       'it',
       'storage.buckets.ensure',
-      { project: 'acme-logs', name: 'acme-up', labels: { team } },
+      { project: 'acme-logs', name: 'acme-up', location: 'US', labels: { team } },
       { options: { predefinedAcl: 'private' } },
     ),
   ];

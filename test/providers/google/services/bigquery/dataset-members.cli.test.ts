@@ -17,7 +17,7 @@ async function openDataset(grant: object, verb = 'ensure') {
   const write = (input: object) => {
     const steps = [
       google('sales', 'bigquery.datasets.ensure', { name: DATASET }),
-      google('files', 'storage.buckets.ensure', { project, name: 'acme-files' }),
+      google('files', 'storage.buckets.ensure', { project, name: 'acme-files', location: 'US' }),
       google('grant', `iam.bindings.${verb}`, { role, ...input }),
     ];
     cloud.write({ defaults: { stack: 'data' }, steps });

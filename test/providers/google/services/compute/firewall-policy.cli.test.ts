@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
-import { writesOfEdit } from '../../support/edits.ts';
+import { blockedBy, writesOfEdit } from '../../support/edits.ts';
 
 describe('the patch of a firewall policy rule names what it clears', () => {
   const policy = { name: `${PROJECT}/global/firewallPolicies/base` };
@@ -25,5 +25,32 @@ describe('the patch of a firewall policy rule names what it clears', () => {
     ];
     await applySteps(cloud, steps({}));
     expect((await applySteps(cloud, steps(edit))).writes).toMatchObject([{ body }]);
+  });
+});
+
+describe("a policy's ingress rule that allows needs a source", () => {
+  const name = `${PROJECT}/global/firewallPolicies/base`;
+  const rule = (srcIpRanges: readonly string[]) => ({
+    action: 'allow',
+    match: { srcIpRanges, layer4Configs: [{ ipProtocol: 'tcp' }] },
+  });
+  const inPolicy = (ranges: readonly string[]) => [
+    google('it', 'compute.firewallPolicies.ensure', { name, rules: [{ priority: 10, ...rule(ranges) }] }),
+  ];
+  const inOwnStep = (ranges: readonly string[]) => [
+    google('policy', 'compute.firewallPolicies.ensure', { name }),
+    google('it', 'compute.firewallPolicies.rules.ensure', { name: `${name}/rules/10`, ...rule(ranges) }),
+  ];
+
+  it.each([inPolicy, inOwnStep])('in a create and in an update: %o', async (steps) => {
+    const cloud = await openProject();
+    const expectRefusal = async () => {
+      cloud.declare(steps([]));
+      expect((await cloud.plan()).plan.steps.at(-1)).toMatchObject(blockedBy('srcIpRanges: [0.0.0.0/0]'));
+    };
+    await expectRefusal();
+    await applySteps(cloud, steps(['203.0.113.0/24']));
+    await expectRefusal();
+    await applySteps(cloud, steps(['0.0.0.0/0']));
   });
 });

@@ -1,31 +1,68 @@
 import { expect, it } from 'vitest';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { applySteps, openProject, openProjectWith, PROJECT } from '../../../../support/cloud/resources.ts';
+import { blockedBy } from '../../support/edits.ts';
 
 const SSH = [{ IPProtocol: 'tcp', ports: ['22'] }];
 const rule = (fields: object) =>
   google('ssh', 'compute.firewalls.ensure', { name: `${PROJECT}/global/firewalls/ssh`, allowed: SSH, ...fields });
 
+const EVERYBODY = { sourceRanges: ['0.0.0.0/0'] };
+const OFFICE = { sourceRanges: ['203.0.113.0/24'] };
+const RDP = [{ IPProtocol: 'tcp', ports: ['3389'] }];
+const REFUSED = blockedBy('For everybody, write sourceRanges: [0.0.0.0/0]');
+
 it.each([
-  [{}, true],
-  [{ sourceRanges: [], sourceTags: null }, true],
-  [{ sourceRanges: [], sourceTags: ['bastion'] }, false],
-  [{ sourceRanges: ['0.0.0.0/0'] }, false],
-  [{ direction: 'EGRESS' }, false],
-  [{ allowed: [], denied: SSH }, false],
-])('a rule with %j is called open: %s', async (fields, isOpen) => {
+  [{}, REFUSED],
+  [{ sourceRanges: [], sourceTags: null }, REFUSED],
+  [{ direction: 'INGRESS', disabled: true }, REFUSED],
+  [{ sourceRanges: [], sourceTags: ['bastion'] }, { change: 'create' }],
+  [EVERYBODY, { change: 'create' }],
+  [{ direction: 'EGRESS' }, { change: 'create' }],
+  [{ allowed: [], denied: SSH }, { change: 'create' }],
+])('a new rule that allows ingress needs a source: %j', async (fields, planned) => {
   const cloud = await openProject();
-  cloud.write({ steps: [rule(fields)] });
-  const { plan } = await cloud.plan();
-  expect(plan.diagnostics.some(({ code }) => code === 'OPEN_TO_EVERYBODY')).toBe(isOpen);
-  expect(plan.summary.create).toBe(1);
+  cloud.declare([rule(fields)]);
+  expect((await cloud.plan()).plan.steps).toMatchObject([planned]);
+});
+
+it.each([
+  [OFFICE, { sourceRanges: [] }],
+  [OFFICE, { sourceRanges: null }],
+  [OFFICE, { sourceRanges: [], allowed: undefined }],
+  [{ sourceTags: ['bastion'] }, { sourceTags: [] }],
+])('refuses the update from %j to %j, which leaves no source', async (before, after) => {
+  const cloud = await openProjectWith([rule(before)]);
+  cloud.declare([rule(after)]);
+  expect((await cloud.plan()).plan.steps).toMatchObject([REFUSED]);
+  await cloud.converge();
+  expect(cloud.writes).toEqual([]);
+  expect((await applySteps(cloud, [rule({ ...after, ...EVERYBODY })])).writes).toHaveLength(1);
+});
+
+it('leaves a rule without a source alone until its step would write it', async () => {
+  const cloud = await openProject();
+  await cloud.outOfBand('POST', `/compute/v1/${PROJECT}/global/firewalls`, { name: 'ssh', allowed: SSH });
+  expect((await applySteps(cloud, [rule({ allowed: undefined, description: 'a' })])).writes).toHaveLength(1);
+  expect((await applySteps(cloud, [rule({ description: 'a' })])).writes).toEqual([]);
+  cloud.declare([rule({ description: 'a', allowed: RDP })]);
+  expect((await cloud.plan()).plan.steps).toMatchObject([REFUSED]);
+});
+
+it('refuses the write of a rule whose sources turn out to be none', async () => {
+  const cloud = await openProject();
+  const network = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/n` });
+  cloud.declare([network, rule({ sourceRanges: "{{ [] if steps.net.resource.id else ['10.0.0.0/8'] }}" })]);
+  expect((await cloud.plan()).plan.summary.create).toBe(2);
+  expect((await cloud.converge()).stdout).toContain('has no source');
+  expect(cloud.writes).toEqual([expect.stringContaining('/networks')]);
 });
 
 it('applies an open rule whose network is known only after apply', async () => {
   const network = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/n` });
   const { writes } = await applySteps(await openProject(), [
     network,
-    rule({ network: '{{ steps.net.resource.selfLink }}' }),
+    rule({ ...EVERYBODY, network: '{{ steps.net.resource.selfLink }}' }),
   ]);
   expect(writes).toHaveLength(2);
 });
@@ -33,7 +70,7 @@ it('applies an open rule whose network is known only after apply', async () => {
 it.each([
   [{}, 'none'],
   [{ sourceTags: ['bastion'] }, 'update'],
-  [{ sourceRanges: null }, 'update'],
+  [{ sourceRanges: null }, 'blocked'],
 ])('prunes a dropped range only if it is not the last source: %j', async (fields, change) => {
   const cloud = await openProject();
   await applySteps(cloud, [rule({ ...fields, sourceRanges: ['10.0.0.0/8'] })]);
@@ -42,11 +79,11 @@ it.each([
 });
 
 it.each([
-  [{}, ['public-access']],
-  [{ sourceRanges: [], targetTags: ['web'] }, ['public-access']],
+  [EVERYBODY, ['public-access']],
+  [{ ...EVERYBODY, targetTags: ['web'] }, ['public-access']],
   [{ sourceTags: ['bastion'] }, []],
   [{ direction: 'EGRESS' }, []],
-  [{ disabled: true }, []],
+  [{ ...EVERYBODY, disabled: true }, []],
 ])('a new rule with %j has the dangers %j, also offline', async (fields, dangers) => {
   const cloud = await openProject();
   cloud.write({ steps: [rule(fields)] });
@@ -54,17 +91,20 @@ it.each([
   expect((await cloud.plan('--offline')).plan.steps[0]?.dangers).toEqual(dangers);
 });
 
-const RDP = [{ IPProtocol: 'tcp', ports: ['3389'] }];
+it('an offline plan flags a rule without a source', async () => {
+  const cloud = await openProject();
+  cloud.declare([rule({})]);
+  expect((await cloud.plan('--offline')).plan.steps[0]?.dangers).toEqual(['public-access']);
+});
 
 it.each([
-  [{ sourceTags: ['bastion'] }, { sourceTags: [] }, ['public-access']],
-  [{ sourceRanges: ['10.0.0.0/8'] }, { sourceRanges: null }, ['public-access']],
-  [{}, { allowed: RDP }, ['public-access']],
-  [{ sourceRanges: [] }, { sourceRanges: [], allowed: RDP }, ['public-access']],
-  [{ disabled: true }, { disabled: false }, ['public-access']],
-  [{ sourceRanges: [], targetTags: ['web'] }, { sourceRanges: [], targetTags: [] }, ['public-access']],
-  [{}, { priority: 900 }, ['public-access']],
-  [{}, { priority: 1100 }, []],
+  [{ sourceTags: ['bastion'] }, { ...EVERYBODY, sourceTags: [] }, ['public-access']],
+  [OFFICE, EVERYBODY, ['public-access']],
+  [EVERYBODY, { ...EVERYBODY, allowed: RDP }, ['public-access']],
+  [{ ...EVERYBODY, disabled: true }, { ...EVERYBODY, disabled: false }, ['public-access']],
+  [{ ...EVERYBODY, targetTags: ['web'] }, { ...EVERYBODY, targetTags: [] }, ['public-access']],
+  [EVERYBODY, { ...EVERYBODY, priority: 900 }, ['public-access']],
+  [EVERYBODY, { ...EVERYBODY, priority: 1100 }, []],
   // The live range stays.
   [{ sourceRanges: ['10.0.0.0/8'] }, { allowed: RDP }, ['dropped-field']],
 ])('the update from %j to %j has the dangers %j', async (before, after, dangers) => {

@@ -17,7 +17,11 @@ describe('Cloud SQL', () => {
       ...fields,
     });
   const user = (step: string, id: string, host: string) =>
-    google(step, 'sqladmin.instances.users.ensure', { name: `${PROJECT}/instances/main/users/${id}`, host });
+    google(step, 'sqladmin.instances.users.ensure', {
+      name: `${PROJECT}/instances/main/users/${id}`,
+      host,
+      password: "{{ 'correct-horse-9' | secret }}",
+    });
 
   it('promotes a replica only for a declared instanceType', async () => {
     const cloud = await openProject();
@@ -34,8 +38,8 @@ describe('Cloud SQL', () => {
     const [inside, local] = [user('inside', 'app', '10.%'), user('local', 'app@localhost', 'localhost')];
     const { writes } = await applySteps(cloud, [instance('main'), inside, local]);
     expect(writes.slice(1).map(({ body }) => body)).toEqual([
-      { name: 'app', host: '10.%' },
-      { name: 'app', host: 'localhost' },
+      { name: 'app', host: '10.%', password: 'correct-horse-9' },
+      { name: 'app', host: 'localhost', password: 'correct-horse-9' },
     ]);
     cloud.writeText(
       '.config/infra/config.yaml',

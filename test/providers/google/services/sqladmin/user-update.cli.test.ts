@@ -14,7 +14,11 @@ const sql = (fields: object = {}) => [
     databaseVersion: 'MYSQL_8_0',
     settings: { tier: 'db-f1-micro' },
   }),
-  google('app', 'sqladmin.instances.users.ensure', { name: `${INSTANCE}/users/app`, ...fields }),
+  google('app', 'sqladmin.instances.users.ensure', {
+    name: `${INSTANCE}/users/app`,
+    password: "{{ 'correct-horse-9' | secret }}",
+    ...fields,
+  }),
 ];
 const withUser = rewinding(() => openShop(sql()));
 const editUser = (cloud: Cloud, query: string, body = {}) =>

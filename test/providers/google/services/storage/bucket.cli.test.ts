@@ -12,6 +12,7 @@ it("locks no bucket's retention policy, and accepts one that is locked", async (
     google('it', 'storage.buckets.ensure', {
       name: 'logs',
       project: 'acme-logs',
+      location: 'US',
       retentionPolicy: { retentionPeriod: 60, ...lock },
     }),
   ];
@@ -44,7 +45,11 @@ it("explains that a bucket's short inputs include its project", async () => {
 });
 
 it('asks for the retention of objects by its option', async () => {
-  const steps = ensureNamed('storage.buckets', 'logs', { project: 'acme-logs', objectRetention: { mode: 'Enabled' } });
+  const steps = ensureNamed('storage.buckets', 'logs', {
+    project: 'acme-logs',
+    location: 'US',
+    objectRetention: { mode: 'Enabled' },
+  });
   expect((await applySteps(await openProject(), steps)).writes).toMatchObject([
     { query: { enableObjectRetention: ['true'] } },
   ]);
@@ -58,4 +63,16 @@ it("does not take another project's bucket for the declared one", async () => {
     change: 'blocked',
     diagnostics: [{ code: 'ALREADY_EXISTS' }],
   });
+});
+
+it('refuses a new bucket without a location, and manages one that exists', async () => {
+  const cloud = await openProject();
+  const bucket = (name: string, fields = {}) =>
+    ensureNamed('storage.buckets', name, { project: 'acme-logs', ...fields });
+  cloud.declare(bucket('new'));
+  expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject(blockedBy('location: EU'));
+  await cloud.outOfBand('POST', '/storage/v1/b?project=acme-logs', { name: 'new' });
+  const { writes } = await applySteps(cloud, bucket('new', { labels: { team: 'shop' } }));
+  expect(writes).toMatchObject([{ method: 'PATCH' }]);
+  expect((await applySteps(await openProject(), bucket('new', { location: 'EU' }))).writes).toHaveLength(1);
 });

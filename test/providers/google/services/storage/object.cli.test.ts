@@ -21,7 +21,7 @@ const BYTES = Buffer.from([0, 255, 13, 10, 45, 45, 200]);
 const bucket = google(
   'bucket',
   'storage.buckets.ensure',
-  { name: 'acme-site', project: 'acme-logs' },
+  { name: 'acme-site', project: 'acme-logs', location: 'US' },
   { protect: false },
 );
 const object = (input: object) =>

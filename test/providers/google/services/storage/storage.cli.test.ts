@@ -5,7 +5,7 @@ import { applySteps, openProject, PROJECT } from '../../../../support/cloud/reso
 
 describe('a field that leaves a notification', () => {
   const steps = (fields: object) => [
-    google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-up' }),
+    google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-up', location: 'US' }),
     google('note', 'storage.buckets.notificationConfigs.ensure', {
       parent: 'b/acme-up',
       topic: `${PROJECT}/topics/up`,

@@ -40,7 +40,7 @@ export const SERVICE = `${PROJECT}/locations/europe-west1/services/web`;
 export const webService = (...env: object[]) =>
   google('web', 'run.services.ensure', { name: SERVICE, template: { containers: [{ image: 'web:1', env }] } });
 
-export const BUCKET = { name: 'logs', project: 'acme-logs' };
+export const BUCKET = { name: 'logs', project: 'acme-logs', location: 'US' };
 
 export const share = (capacityGb: number) => ({ fileShares: [{ name: 'data', capacityGb }] });
 export const replicas = (mode: string) => ({ readReplicasMode: `READ_REPLICAS_${mode}` });

@@ -41,7 +41,7 @@ export const KINDS = {
     },
     'zones/us-east1-b',
   ),
-  bucket: kind('storage.buckets', { name: 'acme-files', project: 'acme-logs' }, '/storage/v1/b/*'),
+  bucket: kind('storage.buckets', { name: 'acme-files', project: 'acme-logs', location: 'US' }, '/storage/v1/b/*'),
   repository: kind(
     'artifactregistry.repositories',
     {
