@@ -18,6 +18,7 @@ import {
   schedulePrunes,
   warnOfOutages,
 } from './passes/order.ts';
+import { refuseOverruledStack } from './passes/overruled-stack.ts';
 import {
   blockNeededDeletes,
   orderHandovers,
@@ -99,6 +100,7 @@ const PASSES: readonly Pass[] = [
 
   // No decision and no order changes any more.
   refuseMixUps,
+  refuseOverruledStack,
   nameRemainingUsers,
   warnOfMissingLog,
   nameFoundResources,

@@ -17,7 +17,7 @@ export const COMMAND_LINE = {
   STEP_IN_OTHER_STACK: entry(
     'usage',
     'A step is in another stack than the run',
-    'You passed one stack with `--stack`, but the step or its `defaults` names a different one. infra refuses this, so that a preview can never write to prod. If infra.yaml lists no `stacks`, it refuses only a plan or apply of an `infra/v1` playbook without any step in your stack, and a `destroy` that selects no steps.',
+    'You passed one stack with `--stack`, but the step or its `defaults` names a different one. infra refuses this, so that a preview can never write to prod. If infra.yaml lists no `stacks`, it refuses this only for an `infra/v1` playbook: a plan that has no step in your stack and would change or delete a resource, and a `destroy` that selects no steps.',
   ),
   USAGE: entry(
     'usage',

@@ -18,7 +18,7 @@ import type { LoadedPlaybook } from '../workspace/workspace.ts';
 type Loaded = Pick<LoadedPlaybook, 'playbook' | 'options'>;
 type Configured = Loaded & Pick<LoadedPlaybook, 'config'>;
 
-/** Throws DiagnosticError if the run would write to other stacks in place of the one that was typed. */
+/** Throws DiagnosticError if a destroy would delete in other stacks than the one that was typed. */
 export function overruledByPlaybook(call: Call, loaded: Configured): readonly Diagnostic[] {
   const stack = call.command === 'destroy' ? checkDestroyedStacks(call, loaded) : unusedStack(call, loaded);
   return [...stack, ...unusedReconcile(call, loaded), ...unusedPermissions(call, loaded)];
@@ -39,13 +39,11 @@ function mustMatchFlag({ playbook, config }: Configured): boolean {
   return stackNames(config).length === 0 && !isOfNoetl([playbook], { playbook: null });
 }
 
-function unusedStack({ flags: { stack }, command }: Call, loaded: Configured): readonly Diagnostic[] {
+function unusedStack({ flags: { stack } }: Call, loaded: Loaded): readonly Diagnostic[] {
   if (stack === null) return [];
   const stacks = [...stacksOfPlaybooks([loaded.playbook], loaded.options)];
   if (stacks.includes(stack)) return [];
   const detail = `--stack ${stack} has no effect: no step is in that stack. The steps are in ${stacks.join(', ')}.`;
-  if ((command === 'plan' || command === 'apply') && mustMatchFlag(loaded))
-    throw failure('STEP_IN_OTHER_STACK', `${detail} Nothing was sent.`, STACK_HINT);
   return [diagnostic('FLAG_UNUSED', detail, { hint: STACK_HINT })];
 }
 

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { codesOf } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
+import { openProject, PROJECT } from '../../support/cloud/resources.ts';
 import { named, open } from './support/workloads.ts';
 
 test.each([
+  ['--stack preview-17', ['FLAG_UNUSED']],
   ['--reconcile adopt', ['FLAG_UNUSED']],
   ['--include-found --no-prune', ['FLAG_UNUSED']],
   ['--include-found', []],
@@ -22,11 +24,17 @@ test('destroy refuses a stack that no declared resource is in, before any reques
   expect(failure.diagnostics[0]?.detail).toMatch(/preview-17.*prod/);
 });
 
-test.each(['plan', 'apply'])("%s refuses to give another stack's values to the playbook's own", async (verb) => {
-  const cloud = await open({ stack: 'prod' });
-  const line = [verb, 'playbook.yaml', '--stack', 'staging', '--set', 'shop.env=staging'] as const;
-  const { code, failure } = await cloud.fail([...line, ...(verb === 'apply' ? ['--confirm', '0'.repeat(64)] : [])]);
-  expect([code, codesOf(failure.diagnostics), cloud.requests]).toEqual([3, ['STEP_IN_OTHER_STACK'], []]);
+test.each(['plan', 'apply'])("%s refuses to change the playbook's own stack under another name", async (verb) => {
+  const cloud = await openProject();
+  const write = (env: string) =>
+    cloud.declare([google('orders', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders`, labels: { env } })]);
+  write('prod');
+  await cloud.applied();
+  write('staging');
+  const confirm = verb === 'apply' ? ['--confirm', await cloud.digestOf('apply playbook.yaml')] : [];
+  cloud.resetRequests();
+  const { code, failure } = await cloud.fail([verb, 'playbook.yaml', '--stack', 'staging', ...confirm]);
+  expect([code, codesOf(failure.diagnostics), cloud.writes]).toEqual([3, ['STEP_IN_OTHER_STACK'], []]);
 });
 
 test('a plan takes --stack if only some steps name another one', async () => {
