@@ -65,7 +65,7 @@ it.concurrent.each([
 });
 
 it.concurrent('the refusal names the key of a secret in --set', async () => {
-  const { cloud, digest } = await planned(`[${NAME}]`, '', '--set', 'db.password=hunter2');
+  const { cloud, digest } = await planned(`[${NAME}]`, 'workload: { db: {} }', '--set', 'db.password=hunter2');
   const { failure } = await cloud.fail(['apply', '--emulator', '--confirm', digest]);
   expect(failure.diagnostics[0]?.detail).toContain('--set db.password is not stored');
 });

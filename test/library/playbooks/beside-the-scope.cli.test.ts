@@ -9,7 +9,7 @@ const WARNING = 'WORKLOAD_OF_OTHER_STACK';
 const applied = rewinding(async () => {
   const stacks = await openStacks();
   stacks.cloud.writeText('infra.yaml', `stack: dev\n${STACKS}`);
-  stacks.writeWorkflow([topic('of-{{ infra.stack }}')]);
+  stacks.writeWorkflow([topic('of-{{ infra.stack }}')], { workload: { project: 'acme-dev' } });
   await stacks.confirmFlat('apply --all');
   return stacks.cloud;
 });

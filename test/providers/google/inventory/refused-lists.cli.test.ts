@@ -36,7 +36,7 @@ describe('an inventory and an import', () => {
 
   it('have the private services connection of a network', async () => {
     const cloud = await open();
-    cloud.writeText('imported.yaml', (await list(cloud, 'import')).playbook);
+    cloud.writeText('imported.yaml', (await list(cloud, 'import --stack prod')).playbook);
     const { steps } = (await cloud.planOf('imported.yaml')).plan;
     expect(steps.filter(({ action }) => action.includes('connections'))).toMatchObject([{ change: 'none' }]);
   });
