@@ -18,6 +18,8 @@ interface Fixture {
   readonly keeping?: readonly string[];
   /** Their log has a secret in clear, so their first plan has a fact to record. */
   readonly inClear?: readonly string[];
+  /** Their log lacks a step's own `protect`, `guard` or `authoritative`, which their first plan records. */
+  readonly lackingSafeguard?: readonly string[];
 }
 
 const stacks = (names: string) => names.split(' ').map((name) => `--stack ${name}`);
@@ -39,7 +41,8 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   ...inEach('0.2.0 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0', '', { settled: ['later.yaml', 'gateway.yaml', 'shop.yaml'] }),
   ...inEach('0.3.0 0.4.0 0.5.0 0.6.0 0.7.0', '/modules', { settled: ['modules.yaml --prune', 'machine.yaml --prune'] }),
   ...inEach('0.3.0 0.4.0', '/team', { settled: ['org.yaml', 'shop.yaml'] }),
-  ...inEach('0.5.0 0.6.0 0.7.0 0.10.0', '/team', { settled: ['org.yaml', 'shop.yaml', 'data.yaml'] }),
+  '0.5.0/team': { settled: ['org.yaml', 'shop.yaml', 'data.yaml'], lackingSafeguard: ['data.yaml'] },
+  ...inEach('0.6.0 0.7.0 0.10.0', '/team', { settled: ['org.yaml', 'shop.yaml', 'data.yaml'] }),
   ...inEach('0.4.0 0.5.0 0.6.0 0.7.0', '/stacks', {
     settled: stacks('base dev pr-11 pr-12 yc yc-pr-12'),
     holding: stacks('pr-11'),
@@ -59,7 +62,7 @@ export const FIXTURES: Readonly<Record<string, Fixture>> = {
   '0.15.0/passwords': { settled: ['shop.yaml'] },
   '0.16.0/posted': { settled: ['--all'] },
   '0.16.0/results': { settled: stacks('legacy app db url data yc yc-db'), inClear: stacks('url') },
-  '0.16.0/titled': { settled: ['google.yaml --prune', 'yc.yaml --prune'] },
+  '0.16.0/titled': { settled: ['google.yaml --prune', 'yc.yaml --prune'], lackingSafeguard: ['yc.yaml --prune'] },
   '0.17.0/committed': { settled: stacks('titles') },
   '0.17.0/reverted': { settled: stacks('nulls removed declared uncleared masked options yc') },
   '0.18.0/kept': KEPT,

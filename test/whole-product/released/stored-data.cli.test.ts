@@ -11,7 +11,15 @@ test('each folder with an emulator is in the table', () => {
 });
 
 describe.each(Object.entries(FIXTURES))('%s', (fixture, parts) => {
-  const { settled = [], drifted = [], open = [], holding = [], keeping = [], inClear = [] } = parts;
+  const {
+    settled = [],
+    drifted = [],
+    open = [],
+    holding = [],
+    keeping = [],
+    inClear = [],
+    lackingSafeguard = [],
+  } = parts;
   test('the log verifies, and owns what its release said', async () => {
     const { run } = await openLeft(fixture);
     expect(await run('log verify')).toMatchObject({ code: 0, document: { ok: true, diagnostics: [] } });
@@ -30,7 +38,7 @@ describe.each(Object.entries(FIXTURES))('%s', (fixture, parts) => {
   test('no plan or apply sends a write, and drift finds nothing new', async () => {
     const { run, confirm } = await openLeft(fixture);
     const expectAsLeft = async (selection: string, isFirst: boolean) => {
-      const [unrecorded, opened] = [isFirst ? inClear : [], isFirst ? [] : keeping];
+      const [unrecorded, opened] = [isFirst ? [...inClear, ...lackingSafeguard] : [], isFirst ? [] : keeping];
       const drift = await run(`drift ${selection.replace(' --prune', '')}`);
       expect
         .soft([drift.code, drift.writes], `drift ${selection}`)
