@@ -160,12 +160,14 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
     const staysOpen = isOnItsWay({ settlement, provider }, recovering.ports.clock.now());
     const next = staysOpen ? MAY_STILL_LAND : settledHint(settlement, recovering.request);
     const hint = next && joinHints([...hints, next], ' ');
+    const isUnderWay =
+      [evidence.operationState, evidence.namedState].includes('running') || readiness?.kind === 'in_progress';
     return {
       ...settlement,
       why: null,
       warnings,
       staysOpen,
-      entry: { ...head, hint, operation, happened: settlement.verdict === 'done' },
+      entry: { ...head, hint, operation, happened: settlement.verdict === 'done', isUnderWay },
     };
   }
   const answer = evidence.finding ?? evidence.seen;

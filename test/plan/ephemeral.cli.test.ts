@@ -21,6 +21,19 @@ async function withFilledBucket(keys: object = {}, config = STACKS): Promise<Sta
 
 const filled = rewinding(() => withFilledBucket());
 
+test('a destroy that the default protection holds names ephemeral, unless the stack has that', async () => {
+  const advice = async (stacks: Stacks) => {
+    const { stdout } = await stacks.cloud.run(['destroy', '--stack', 'pr-1']);
+    expect(stdout).toContain('1 held');
+    return stdout.includes('set ephemeral: true');
+  };
+  const stacks = await withFilledBucket({}, LASTING);
+  expect(await advice(stacks)).toBe(true);
+  stacks.cloud.writeText('infra.yaml', STACKS);
+  expect(await advice(stacks)).toBe(false);
+  expect(await advice(await withFilledBucket({ protect: true }, LASTING))).toBe(false);
+});
+
 describe('a filled bucket stays', () => {
   test('under protect: true', async () => {
     await expectNoWrite(await withFilledBucket({ protect: true }), 'destroy --stack pr-1', 2);

@@ -7,7 +7,8 @@ import type { Invocation } from '../command.ts';
 import { type Host, hostWith } from '../host/host.ts';
 import { openStderrLog, type Progress } from './stderr-log.ts';
 
-const HEARTBEAT_MS = 10_000;
+/** The silence before a heartbeat doubles with each one. The longest is well below what CI runners allow. */
+const SILENCE_MS = { first: 10_000, longest: 120_000 };
 const QUICK_STEP_MS = 1000;
 
 /** Live lines need a terminal that nothing else writes to. `isStreaming`: stdout gets lines while the command runs. */
@@ -22,9 +23,12 @@ export async function openProgress(invocation: Invocation, command: string, isSt
   const log = await openStderrLog(host, flags);
   const isShort = flags.logFormat === 'pretty' && !flags.verbose && !isStreaming;
   let isWaitingForUser = readsTerminal;
-  const heartbeat = setInterval(() => {
-    if (!isWaitingForUser) log.note(activity.heartbeat(host.now()));
-  }, HEARTBEAT_MS).unref();
+  const beatAfter = (silence: number): NodeJS.Timeout =>
+    setTimeout(() => {
+      if (!isWaitingForUser) log.note(activity.heartbeat(host.now()));
+      heartbeat = beatAfter(isWaitingForUser ? silence : Math.min(2 * silence, SILENCE_MS.longest));
+    }, silence).unref();
+  let heartbeat = beatAfter(SILENCE_MS.first);
   const ask: Host['ask'] = (question, signal) => {
     isWaitingForUser = true;
     return host.ask(question, signal).finally(() => {
@@ -52,7 +56,7 @@ export async function openProgress(invocation: Invocation, command: string, isSt
       if (change > 0) log.note(`${activity.title}…`);
     },
     unseen: (view) => view,
-    stop: () => clearInterval(heartbeat),
+    stop: () => clearTimeout(heartbeat),
   };
 }
 

@@ -529,6 +529,8 @@ export interface RecoverEntry extends Omit<Printed<typeof request>, 'hint'> {
   readonly operation: WriteChange;
   /** Whether the request took effect, or null if that is unknown. Not part of the JSON. */
   readonly happened: boolean | null;
+  /** A read shows its effect, but the cloud has not finished, and may yet fail. Not part of the JSON. */
+  readonly isUnderWay?: boolean;
 }
 
 type RecoverLists = 'resolved' | 'unresolved' | 'rolled_back' | 'abandoned';

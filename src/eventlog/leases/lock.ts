@@ -46,11 +46,24 @@ export async function lockStacks(
     await release();
     if (!(error instanceof DiagnosticError) || error.diagnostics[0]?.code !== 'LOCK_STALE') throw error;
     // A killed run of several stacks has left a lock for each.
-    const others = later.flatMap((name) => readLockFile(lockPath(folder, 'stack', name)) ?? []);
-    const dead = others.filter((holder) => livenessOf(holder, actor.host) === 'dead');
-    throw new DiagnosticError([...error.diagnostics, ...dead.map(staleLock)]);
+    throw new DiagnosticError([...error.diagnostics, ...deadHolders(folder, later, actor.host).map(staleLock)]);
   }
   return { release };
+}
+
+function deadHolders(folder: string, stacks: readonly string[], host: string): readonly LockHolder[] {
+  const holders = stacks.flatMap((name) => readLockFile(lockPath(folder, 'stack', name)) ?? []);
+  return holders.filter((holder) => livenessOf(holder, host) === 'dead');
+}
+
+/** For a plan, which takes no lock itself, but whose apply would be refused. */
+export function staleLockWarnings(folder: string, stacks: readonly string[], host: string): readonly Diagnostic[] {
+  return deadHolders(folder, stacks, host).map((holder) =>
+    diagnostic('LOCK_STALE', `${deadHolderText(holder)} This plan can't be applied until the lock is removed.`, {
+      severity: 'warning',
+      hint: advice`Run \`${infra('unlock', holder.id)}\`, and apply. To only record what the killed run did, unlock and run \`${infra('recover')}\`.`,
+    }),
+  );
 }
 
 /** Takes a log's append lock, and breaks it if its holder is provably dead. Throws DiagnosticError (LOCK_HELD). */
@@ -132,6 +145,9 @@ function heldError(holder: LockHolder, host: string): Error {
 
 function staleLock(holder: LockHolder): Diagnostic {
   const unlock = infra('unlock', holder.id);
-  const detail = `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead.`;
-  return diagnostic('LOCK_STALE', sentence`${detail} Remove it with: ${unlock}`, { hint: unlock });
+  return diagnostic('LOCK_STALE', sentence`${deadHolderText(holder)} Remove it with: ${unlock}`, { hint: unlock });
+}
+
+function deadHolderText(holder: LockHolder): string {
+  return `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead.`;
 }

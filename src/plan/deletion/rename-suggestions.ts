@@ -2,7 +2,7 @@
 // `was:`, or `logical_id:`.
 
 import { editOfStep, editWords, inputEdit, logicalIdEdit, wordSharing } from '../../core/advised-edits.ts';
-import { type Hint, mention, sentence } from '../../core/command-hints.ts';
+import { advice, type Hint, infra, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
@@ -78,6 +78,9 @@ export function wayToKeep(run: Run & Advising, owned: Owned): Hint | null {
       ? [withoutKeys(owned.step ?? ''), 'another resource', 'the old one']
       : [use, 'other resources', 'the old ones'];
   const meaning = `Step ${step} now means ${what}.`;
+  // No `revision` leads back, and the old one may still be needed, as a key version is for the data that it encrypted.
+  if (item !== undefined && isRevised(item, owned))
+    return advice`Step ${step} has a new revision. To keep the old one unmanaged: \`${infra('forget', owned.urn)}\`.`;
   // A plan has advised the new name, and the way back would undo that advice.
   const together = use === undefined ? [owned] : (ownedByUse(run.ownership).get(useOf(owned)) ?? []);
   if (together.some((one) => hasSuccessor(run, one))) return meaning;
@@ -100,6 +103,16 @@ export function formerUseOf({ prepared }: Run, owned: Owned): string | undefined
 
 const useOf = ({ stack, playbook, step }: Owned) => `${stack} ${playbook}/${outermostUse(step ?? '')}`;
 const ownedByUse = onceWeakly(({ model }: Run['ownership']) => groupBy([...model.owned.values()], useOf));
+
+/** Whether the step means another resource only because of its new `revision`. */
+function isRevised({ step, declaration, catalogue }: PreparedStep, owned: Owned): boolean {
+  if (catalogue.labels !== null || 'name' in step.input) return false;
+  const applied = objectOf(owned.lastDesired);
+  const edited = Object.entries(declaration.desired).filter(
+    ([field, value]) => isKnown(value) && !jsonEquals(display(value), applied[field] ?? null),
+  );
+  return edited.length > 0 && edited.every(([field]) => field === '@revision');
+}
 
 /** Whether the step of `owned` has the name that a hint advises, or a new one for an edit that no update can make. */
 function hasSuccessor({ prepared }: Run, owned: Owned): boolean {

@@ -5,7 +5,9 @@ import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { outermostUse } from '../../core/steps/address.ts';
 import type { MissedVersion, SecretReader } from '../../core/steps/catalogue.ts';
+import { isOfSamePlaybook, localAddress } from '../../core/steps/step.ts';
 import { eachLeaf, isCoveredBy, placeText } from '../../core/value-paths.ts';
 import { withDeclared } from '../../core/values/declared-results.ts';
 import { lazily, listAt, objectOf, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
@@ -41,7 +43,18 @@ interface Behind {
   readonly reason: Reason;
 }
 
-const REASONS: Readonly<Record<Reason, { readonly words: (users: Hint) => Hint; readonly hint: string }>> = {
+interface Missed {
+  readonly draft: PlanDraft;
+  readonly version: StepRun;
+  readonly group: readonly Behind[];
+}
+
+interface Wording {
+  readonly words: (users: Hint) => Hint;
+  readonly hint: string | ((missed: Missed) => Hint);
+}
+
+const REASONS: Readonly<Record<Reason, Wording>> = {
   left_out: {
     words: (users) => sentence`${users}, which this plan leaves out.`,
     hint: 'Plan without --target and --exclude, or apply the rest right after.',
@@ -58,15 +71,16 @@ const REASONS: Readonly<Record<Reason, { readonly words: (users: Hint) => Hint; 
     words: (users) => sentence`${users}, where "create_only" keeps the old version.`,
     hint: 'Take that field out of "create_only", or update those resources right after.',
   },
-  elsewhere: { words: (users) => sentence`${users}, which this run does not plan.`, hint: '' },
+  elsewhere: { words: (users) => sentence`${users}, which this run does not plan.`, hint: plansOfStacks },
   latest: {
     words: (users) =>
       sentence`the running instances of ${users}: a variable reads the latest version only when it is deployed or started.`,
-    hint: "In place of latest, give the variable the version from the result of the version's step. If a module sets it, put that version into a further, plain variable. Each rotation then deploys.",
+    hint: (missed) =>
+      `In place of latest, ${wayToVersion(missed)}. Each rotation then deploys.${wayPastModule(missed)}`,
   },
   fixed: {
     words: (users) => sentence`${users}, where a variable or a mount names a fixed version.`,
-    hint: "In place of the fixed version, take the one from the result of the version's step.",
+    hint: (missed) => `In place of the fixed version, ${wayToVersion(missed)}.`,
   },
   pinned: {
     words: (users) => sentence`the earlier revisions of ${users}, which pinned traffic or a tag still serves.`,
@@ -119,7 +133,8 @@ export function warnOfMissedVersions(draft: PlanDraft): void {
 function report(draft: PlanDraft, version: StepRun, behind: readonly Behind[], ending: StepRun | undefined): void {
   for (const [reason, group] of groupBy(behind, (one) => one.reason)) {
     const missed = REASONS[reason].words(resourceList(group.map(({ user }) => user.name)));
-    const hint = reason === 'elsewhere' ? plansOfStacks(draft, group) : REASONS[reason].hint;
+    const way = REASONS[reason].hint;
+    const hint = typeof way === 'string' ? way : way({ draft, version, group });
     if (ending === undefined) {
       const detail = sentence`The new version does not reach ${missed}`;
       draft.diagnostics.push(version.locate(diagnostic('NOT_IN_EFFECT', detail, { hint })));
@@ -138,7 +153,22 @@ function warnOfEarlyUsers(version: StepRun, early: readonly Existing[], refusing
   version.note(diagnostic('USERS_LOSE_ACCESS', detail, { hint: 'Apply these steps together.' }));
 }
 
-function plansOfStacks({ context: { ports } }: PlanDraft, group: readonly Behind[]): Hint {
+/** The line to write, if the users' playbook can name the version's step. */
+function wayToVersion({ version: { item, address }, group }: Missed): string {
+  const [key, name] = [item.catalogue.updates.versionKey, localAddress(item.step)];
+  const isNear = group.every(({ user }) => user.item !== undefined && isOfSamePlaybook(user.item.step, item.step));
+  if (isNear && /^\w+$/.test(name)) return `write ${key}: "{{ steps.${name}.resource.${key} }}"`;
+  const isReachable = isNear && outermostUse(name) === null;
+  return `set ${key} to the result resource.${key} of ${address}${isReachable ? '' : ', which an output must pass on'}`;
+}
+
+function wayPastModule({ group }: Missed): string {
+  const isInModule = group.some(({ user }) => user.item?.step.module?.isShipped);
+  return isInModule ? ' Where a shipped module sets latest, put that value into a further, plain variable.' : '';
+}
+
+function plansOfStacks({ draft, group }: Missed): Hint {
+  const { ports } = draft.context;
   const plans = distinctHints(group.flatMap(({ user: { owned } }) => (owned ? [planOfStack(ports, owned.stack)] : [])));
   const quoted = plans.map((plan) => advice`\`${plan}\``);
   return advice`Right after this apply, plan and apply those users: ${joinHints(quoted, ', ')}`;

@@ -18,6 +18,10 @@ const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', warning: 'warning', note: 'info' };
 /** A repeated diagnostic lists this many further positions and counts the rest. */
 const PLACES_SHOWN = 3;
+/** From this many on, the errors of one place share their heading and source line. */
+const FEWEST_AT_ONE_PLACE = 3;
+/** So many of them get a line of their own, after the first. */
+const VARIANTS_SHOWN = 4;
 
 /** Errors first, then warnings and notes; within each by file, line and column, those without a position last. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
@@ -117,8 +121,41 @@ export function diagnosticsBlock(diagnostics: readonly Diagnostic[], style: Styl
   const sorted = sortDiagnostics(diagnostics);
   const groups = [...groupBy(sorted, diagnosticKey).values()];
   const counts = [...groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) => count(length, severity));
-  const lines = groups.flatMap((repeats) => [...diagnosticLines(repeats, '', style), '']);
+  const lines = [...groupBy(groups, (repeats) => mistakeOf(repeats) ?? repeats).values()].flatMap((alike) =>
+    alike.length < FEWEST_AT_ONE_PLACE
+      ? alike.flatMap((repeats) => [...diagnosticLines(repeats, '', style), ''])
+      : [...variantLines(alike.flat(), style), ''],
+  );
   return block(isCounted ? [...lines, counts.join(', ')] : lines.slice(0, -1));
+}
+
+/**
+ * Equal for the errors that one line causes in each element of a loop, or in each use of a module. A template's hint
+ * may list an element's keys, so it differs although the mistake is one.
+ */
+function mistakeOf([item, ...repeats]: readonly Diagnostic[]): string | undefined {
+  if (item === undefined || repeats.length > 0 || item.source === null || !isError(item)) return undefined;
+  const { file, line, column } = inOwnFile(item.source);
+  const hint = item.code.startsWith('TEMPLATE_') ? '' : hintText(item.hint ?? '');
+  return [item.code, file, line, column, hint].join('\0');
+}
+
+/** The first error in full, and the details of the next ones. */
+function variantLines([first, ...others]: readonly Diagnostic[], style: Style): readonly string[] {
+  if (first === undefined) return [];
+  const shown = others.slice(0, VARIANTS_SHOWN).flatMap((item) => {
+    const subject = item.address ?? item.urn;
+    const detail = jsonEquals(item.source?.usedAt, first.source?.usedAt) ? item.detail : detailWithUses(item);
+    return hangingSentence(
+      escapeHint(subject === null ? detail : joinHints([subject, detail], ': ')),
+      '    ',
+      '      ',
+      style,
+    );
+  });
+  const hidden = others.length - VARIANTS_SHOWN;
+  const more = hidden > 0 ? [`    … and ${hidden} more (--format json lists them all)`] : [];
+  return [...diagnosticLines([first], '', style), '  also at this place:', ...shown, ...more];
 }
 
 /** Differences beyond this many are counted only; the JSON has them all. */

@@ -34,7 +34,8 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
   const doubted =
     style !== 'change' || isWarned ? [] : differences.filter(({ changeable }) => changeable === 'unknown');
   const onlyDoubted = doubted.length === 1 ? doubted[0]?.path : undefined;
-  const details = differences.flatMap(({ path, desired, actual }) => {
+  const details = differences.flatMap(({ path, ...sides }) => {
+    const [desired, actual] = [unsetBeside(sides.actual, sides.desired), unsetBeside(sides.desired, sides.actual)];
     const [from, to] = style === 'change' ? [spelledLike(desired, actual), desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
     const field = { path, from, to, remark: remarkOn(path, differing, path === onlyDoubted) };
@@ -43,6 +44,11 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
   if (doubted.length < 2) return details;
   const fields = new Set(doubted.map(({ path }) => fieldName(withoutPositions(path))));
   return [...details, `(Google may refuse the change of ${shortList([...fields])})`];
+}
+
+/** A provider may have `""` for a number that is not set. */
+function unsetBeside(other: Json, value: Json): Json {
+  return value === '' && typeof other === 'number' ? null : value;
 }
 
 /** Google returns a link for a path. Beside a path of the same collection, only the link's own path is shown. */

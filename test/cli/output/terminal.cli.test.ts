@@ -119,19 +119,20 @@ it.each([
   expect(host.questions).toEqual(flags.length > 0 ? [] : [expect.stringContaining('This changes stack prod.')]);
 });
 
-it('prints a heartbeat with the running steps where there is no terminal', async () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
+it('prints a heartbeat with the running steps where there is no terminal, less and less often', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] });
   onTestFinished(() => void vi.useRealTimers());
   const host = fakeHost();
   const progress = await openProgress({ host, flags: { logFormat: 'pretty' } } as never, 'apply', false);
   for (const address of ['db', 'app']) progress.show({ type: 'step_planned', step: planStep({ address }) });
   progress.show({ type: 'step_start', address: 'db', action: 'a', change: 'create', urn: null });
-  vi.advanceTimersByTime(70_000);
+  vi.advanceTimersByTime(420_000);
   progress.stop();
-  vi.advanceTimersByTime(70_000);
+  vi.advanceTimersByTime(420_000);
   expect(host.written.stderr).not.toContain('\u001b');
-  expect(host.written.stderr.trimEnd().split('\n').at(-1)).toBe(
-    'applying (0/2), still running after 1 min 10 s: db (1 min 10 s)',
+  const times = ['10 s', '30 s', '1 min 10 s', '2 min 30 s', '4 min 30 s', '6 min 30 s'];
+  expect(host.written.stderr.match(/.*still running.*/g)).toEqual(
+    times.map((time) => `applying (0/2), still running after ${time}: db (${time})`),
   );
 });
 

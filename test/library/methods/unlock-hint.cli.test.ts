@@ -95,3 +95,22 @@ it('after a kill, doctor advises every unlock, and then recover', async () => {
   for (const argv of commands) expect(await runInfra(argv, { cwd })).toMatchObject({ code: 0 });
   expect(await advised()).toEqual([]);
 });
+
+it('after a kill, a plan advises unlock and recover, and only for its own stack', async () => {
+  const digest = await digestOf();
+  const folder = join(cwd, '.infra/emulator');
+  leaveLock(folder);
+  leaveLock(folder, { id: 'ba9876543210' }, 'prod');
+  const advised = async () => {
+    const { code, stdout } = await runInfra(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd });
+    const plan: { digest: string; diagnostics: { code: string; hint: string }[] } = JSON.parse(stdout);
+    expect([code, plan.digest]).toEqual([0, digest]);
+    const hints = plan.diagnostics.filter(({ code }) => code === 'LOCK_STALE').map(({ hint }) => hint);
+    return [...hints.join().matchAll(/`infra (.*?)`/g)].map(([, line = '']) => line.split(' '));
+  };
+  const commands = await advised();
+  expect(commands).toEqual([['unlock', ID, '--emulator'], expect.arrayContaining(['recover', '--emulator'])]);
+  for (const argv of commands) expect(await runInfra(argv, { cwd })).toMatchObject({ code: 0 });
+  expect(await advised()).toEqual([]);
+  expect(await runInfra(['apply', 'p.yaml', '--emulator', '--confirm', digest], { cwd })).toMatchObject({ code: 0 });
+});

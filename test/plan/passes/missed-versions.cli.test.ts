@@ -56,6 +56,28 @@ test('only a rotation warns, and only of the services that keep the old version'
   expect(await missed('--target', 'password')).toEqual(['short, linked, function, deployed']);
 });
 
+test('the hint for a variable that reads latest has the line that ends the warning', async () => {
+  const cloud = await openProject();
+  const hintsAt = async (revision: number, version: string) => {
+    const env = [{ name: 'DB', valueSource: { secretKeyRef: { secret: 'db', version } } }];
+    const app = google('app', 'run.services.ensure', {
+      name: 'app',
+      template: { containers: [{ image: 'app:1', env }] },
+    });
+    cloud.declare([...shop(revision).slice(0, 2), app], PLACE);
+    const { diagnostics } = (await cloud.plan()).plan;
+    await cloud.applied();
+    return diagnostics.filter(({ code }) => code === 'NOT_IN_EFFECT').map(({ hint }) => hint);
+  };
+  await hintsAt(1, 'latest');
+  const [hint] = await hintsAt(2, 'latest');
+  const [, version = ''] =
+    /^In place of latest, write version: "(.*)"\. Each rotation then deploys\.$/.exec(hint ?? '') ?? [];
+  expect(version).toBe('{{ steps.password.resource.version }}');
+  await hintsAt(2, version);
+  expect(await hintsAt(3, version)).toEqual([]);
+});
+
 describe('a password that its database user gets', () => {
   const service = (name: string, version: string, fields = {}, keys = {}) => {
     const env = [{ name: 'DB', valueSource: { secretKeyRef: { secret: 'db', version } } }];

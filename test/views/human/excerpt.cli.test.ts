@@ -66,3 +66,28 @@ test("Terraform's interpolation gets a pointer, with or without an error", async
   expect((await plan({ 'p.yaml': HEAD + bucket })).stdout).toContain('A template is written "{{ workload.name }}"');
 });
 // biome-ignore-end lint/suspicious/noTemplateCurlyInString: this is Terraform's syntax
+
+test('one mistake in a looped module has one heading, however many elements it stops', async () => {
+  const apps = [...'abcdefghij'].map((name) => `${name}: { ${name}${name}: 1 }`).join(', ');
+  const files = {
+    'p.yaml': `${HEAD}workload: { apps: { ${apps} } }
+workflow:
+  - step: app
+    use: ./app.yaml
+    loop: { in: "{{ workload.apps }}", iterator: app }
+    with: { team: "{{ workload.apps[iter.app.key].team }}" }
+`,
+    'app.yaml': `${HEAD}inputs: { team: { type: string } }\n${step(' { name: "projects/acme-shop/topics/{{ workload.team }}" }')}`,
+  };
+  const { stderr } = await plan(files);
+  expect(stderr.match(/error\[/g)).toHaveLength(1);
+  expect(stderr).toContain(`  also at this place:
+    workload.apps.b has no "team".
+    workload.apps.c has no "team".
+    workload.apps.d has no "team".
+    workload.apps.e has no "team".
+    … and 5 more (--format json lists them all)
+
+10 errors`);
+  expect(JSON.parse((await plan(files, '--format', 'json')).stdout).diagnostics).toHaveLength(10);
+});

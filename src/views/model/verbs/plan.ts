@@ -159,6 +159,7 @@ export function planView(planned: Plan, given: PlanOptions): View {
         digest: verdict.hasDigest && asksToConfirm(options) ? plan.digest : null,
         next: [
           ...(advice?.hints ?? []),
+          ...ephemeralOffer(plan),
           ...holdRemedies(advice?.steps ?? shown, labelOf, shown),
           ...pruneOffer(options),
           ...(verdict.next ?? []),
@@ -415,6 +416,17 @@ function leftoverLine({ diagnostics, undeclared }: Plan): string | null {
     return isUnanswered ? 'No step needs a change, but some resources have no playbook. See above.' : null;
   const owned = former >= left ? count(former, 'former resource') : count(left, 'resource');
   return `This deletes nothing, but the stack still owns ${owned}. See above.`;
+}
+
+/** It frees no resource that exists, but saves the edits for the next stack that is made to be thrown away. */
+function ephemeralOffer({ command, stacks, steps, isEphemeral }: Plan): readonly NextStep[] {
+  const isByDefault = ({ hold }: PlanStep) =>
+    hold?.reason === 'retained' &&
+    (hold.unprotect !== undefined || ['data', 'kind'].includes(hold.protection?.by ?? ''));
+  if (command !== 'destroy' || isEphemeral !== false || stacks.length !== 1 || !steps.some(isByDefault)) return [];
+  const label =
+    'For a throwaway stack, set ephemeral: true in infra.yaml. The resources that it creates from then on are not protected by default.';
+  return [{ label: { advice: [label] } }];
 }
 
 /** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */

@@ -6,10 +6,12 @@ import { type Detail, entry, list, type ResourceNames, type Section, type View, 
 import { targetWords } from '../words.ts';
 import { lastRowLines } from './log.ts';
 
-function settledWords({ operation, happened }: RecoverEntry): string {
+function settledWords({ operation, happened, isUnderWay }: RecoverEntry): string {
   if (operation === 'delete')
     return happened === true ? 'deleted; the log now records it' : 'not deleted; the request is closed';
-  if (happened === true) return 'the request succeeded; the log now records it';
+  // A read can't show that the cloud's operation has succeeded.
+  if (happened === true)
+    return `${isUnderWay ? 'the cloud is still working on the request' : 'the request took effect'}; the log now records it`;
   return operation === 'create'
     ? 'the request had no effect and is closed'
     : 'the request was not applied, or only partly, and is closed';

@@ -278,3 +278,11 @@ describe('on a released log', () => {
     }
   });
 });
+
+test('a number that is not set is not shown as an empty string', async () => {
+  const cloud = await afterEdit(database({ throttling_rcu: 0 }), database({}));
+  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('throttling_rcu: 0 → (removed)');
+  await settled(cloud);
+  declareServices(cloud, database({ throttling_rcu: 5 }));
+  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('throttling_rcu: (not set) → 5');
+});

@@ -57,7 +57,7 @@ describe('recover', () => {
 
 Settled (4)
   network  yandex:vpc:network:f/p/s/n
-      the request succeeded; the log now records it (enp1)
+      the request took effect; the log now records it (enp1)
   subnet  yandex:vpc:network:f/p/s/n
       the request had no effect and is closed
   disk  yandex:vpc:network:f/p/s/n

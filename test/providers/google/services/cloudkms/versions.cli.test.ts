@@ -133,7 +133,9 @@ describe("a version's step", () => {
     await calls(cloud, [key(), version({ revision: 1 })]);
     cloud.declare([ring, key(), version({ revision: 2 })]);
     expectExit(await cloud.converge(), 2);
-    const forget = ['forget', (await cloud.plan()).plan.undeclared[0]?.urn ?? '', '--stack', 'prod'];
+    const hints = (await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics.map(({ hint }) => hint));
+    expect(hints.join()).not.toContain('former name');
+    const forget = /has a new revision\..*?`infra (forget .*?)`/.exec(hints.join())?.[1]?.split(' ') ?? [];
     const { digest } = JSON.parse((await cloud.run([...forget, '--format', 'json'])).stdout);
     expectExit(await cloud.run([...forget, '--confirm', digest]), 0);
     expect(await calls(cloud, [key(), version({ revision: 2 })])).toEqual([]);
