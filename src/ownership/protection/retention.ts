@@ -94,6 +94,7 @@ class Retention<Key> {
 }
 
 const FOUND = phrase('found');
+const OUTRANKED_BY_DECLARATION: readonly (Reason['kind'] | undefined)[] = ['protected', 'contained', 'needed', 'part'];
 
 /**
  * The rules that keep a candidate, each with the waiver that turns it off. The first rule to apply gives the reason.
@@ -141,6 +142,7 @@ export function retainedFrom(
         rules.retention.keepForOpenEdit(needed, user);
   } while (reasons.size > before);
   rules.leaveSharedToCoOwners();
+  if (!waives(deletion.way, 'otherPlaybooks')) rules.nameOtherPlaybookFirst();
   return reasons;
 }
 
@@ -437,6 +439,19 @@ class DeletionRules {
       const isShield = shields.has(key) && reasons.get(key)?.kind === 'protected';
       if (one.isLeft || !(isShield || one.whyUndeletable))
         reasons.set(key, { kind: 'shared', why: claimedBy(this.#coOwnersOf(one)) });
+    }
+  }
+
+  /**
+   * Nobody should lift a protection, or end a use, for a resource that another playbook still declares. This is no
+   * row of `RULES`, because the other rules keep further resources by the reasons that it replaces.
+   */
+  nameOtherPlaybookFirst(): void {
+    const { reasons } = this.retention;
+    for (const [key, { owned, isForeign }] of this.#candidates) {
+      if (isForeign || !OUTRANKED_BY_DECLARATION.includes(reasons.get(key)?.kind)) continue;
+      const why = this.#deletion.staying?.elsewhere?.(owned);
+      if (why?.key === 'declared_by') reasons.set(key, { kind: 'declared', why, obstacle: 'other playbook' });
     }
   }
 

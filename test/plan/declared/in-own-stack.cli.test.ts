@@ -25,6 +25,16 @@ describe('a grant that two playbooks declare', () => {
     expect(cloud.membersOf(ORG, 'roles/viewer')).toEqual([]);
   });
 
+  it('is held as declared, and not as protected, since lifting the protection would not free it', async () => {
+    const cloud = await shared();
+    write(cloud, 'blog', viewer('ops', { protect: true }), viewer('editors'));
+    await cloud.confirm('apply', 'blog.yaml');
+    const { done } = await confirmed(cloud, 'destroy', 'blog.yaml');
+    expect(stepAt(done.document, 'ops').held).toBe('declared by shop');
+    expect(JSON.stringify(done.document)).not.toContain('protect: false');
+    expect(cloud.membersOf(ORG, 'roles/viewer')).toEqual(['group:ops@acme.example']);
+  });
+
   it('outlasts that destroy also while the other playbook does not load', async () => {
     const cloud = await shared();
     cloud.writeText('shop.yaml', 'workflow: [');
