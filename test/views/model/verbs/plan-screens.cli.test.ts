@@ -148,6 +148,8 @@ test('a held destroy', async () => {
 
     Plan: 0 to create, 0 to change, 0 to delete; 21 held.
     Digest: <digest>
+    For a throwaway stack, set ephemeral: true in infra.yaml. The resources that it
+    creates from then on are not protected by default.
     To delete db/instance, project/project, make each edit below (for all the steps
     of its module), and apply that first; you lose their contents and their data. To
     leave stack prod unchanged, write this under with in the step db of
@@ -291,6 +293,8 @@ test('a destroy on Yandex Cloud', async () => {
     Plan: 0 to create, 0 to change, 1 to delete (1 loses data); 1 held.
     List price: -69 ₽ a month.
     Digest: <digest>
+    For a throwaway stack, set ephemeral: true in infra.yaml. The resources that it
+    creates from then on are not protected by default.
     To delete assets, add this to playbook.yaml:
     unprotect:
       # Deletes the Object Storage bucket, if it is empty.
