@@ -28,11 +28,11 @@ test('a write that Google answers with 500 is told so, and the printed recover s
 
 test('a request whose effect a read shows is not called a success while the cloud still works on it', async () => {
   const cloud = await openProject();
-  const declare = (image: string) =>
+  const declareImage = (image: string) =>
     cloud.declare([google('web', 'run.services.ensure', { name: SERVICE, template: { containers: [{ image }] } })]);
-  declare('web:1');
+  declareImage('web:1');
   await cloud.applied();
-  declare('web:2');
+  declareImage('web:2');
   await cloud.applied();
   const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
   const intent = rows.findLastIndex((row) => row.includes('"type":"provider.intent"'));
