@@ -40,6 +40,7 @@ import { codeOf, type Reason } from '../../ownership/protection/retention-reason
 import type { PlanContext } from '../context.ts';
 import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { replaceOnEdit } from '../decide/replace-on.ts';
+import { isHeldOnceEdited } from '../deletion/edited-queues.ts';
 import { wayToKeep } from '../deletion/rename-suggestions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { protectionOfStep } from '../facts/protection-opt-out.ts';
@@ -202,6 +203,14 @@ export function besidesName({ live }: StepRun): string {
   return live?.successorNeeds === undefined ? '' : ` ${live.successorNeeds}`;
 }
 
+/** A sentence on the old queue after `anotherName`, starting with a blank. Empty for any other resource. */
+export function oldQueueStays(context: PlanContext, { ownership, urn, stack }: StepRun): string {
+  const owned = ownership.entryOf(urn ?? '', stack);
+  return owned !== null && isHeldOnceEdited(context, owned)
+    ? ' If you change the name, the old one stays until you list it under unprotect.'
+    : '';
+}
+
 /** The words for what a new resource would lack, such as ", without its data". Empty if nothing is lost. */
 export function withoutData({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
   if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
@@ -212,7 +221,8 @@ export function withoutData({ ownership, live, desired, item: { spec, catalogue 
 }
 
 /** Advises a new resource under another name in place of a replacement, and says how its users can follow. */
-function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
+function renameHint(context: PlanContext, run: StepRun): Hint {
+  const { prepared } = context;
   const warmUp = warmUpOf(run);
   const another = anotherName(run.item);
   if (warmUp !== null) return advice`Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
@@ -220,12 +230,14 @@ function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
   const others = run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret') ? [] : [...prepared.declared.values()];
   const tied = others.flatMap((item) => wayToFollow(item, run) ?? []);
   const replacing = joinHints([...groupBy(tied, ({ way }) => way).values()].map(wordFollowers), '');
-  const fate = isProtected(protectionOfStep(run))
-    ? '; it starts without the data'
-    : '; a prune deletes the old one with its data';
+  const stays = oldQueueStays(context, run);
+  const fate =
+    stays !== '' || isProtected(protectionOfStep(run))
+      ? '; it starts without the data'
+      : '; a prune deletes the old one with its data';
   const blocked = others.filter((item) => isBlockedBySuccessor(item, run)).map(({ step }) => step.address);
   const following = blocked.length === 0 ? '' : ` The next plan says how ${shortList(blocked)} can follow.`;
-  return advice`To create the new resource first, give it ${another}${replacing}${unlessPruning(', and use --prune')}${withoutData(run) && fate}.${besidesName(run)}${following}`;
+  return advice`To create the new resource first, give it ${another}${replacing}${unlessPruning(', and use --prune')}${withoutData(run) && fate}.${besidesName(run)}${stays}${following}`;
 }
 
 /** How a step follows the successor of a resource that it uses. */

@@ -9,6 +9,7 @@ import {
   advisesSuccessor,
   anotherName,
   besidesName,
+  oldQueueStays,
   placeOfKeys,
   wayToMatchStore,
   withoutData,
@@ -77,18 +78,18 @@ function hintWith(context: PlanContext, { hints, sort, isBySuccessor }: Ways, ru
   if (hints.length > 0) return joinHints([...leads[sort], ...hints], ' ');
   const warmUp = warmUpOf(run);
   const downtime = warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)];
-  return joinHints([own, offerAfter(own, run, found.replacement?.lead), ...downtime], ' ');
+  return joinHints([own, offerAfter(context, own, run, found.replacement?.lead), ...downtime], ' ');
 }
 
 /** The offer of a replacement after the hint `own`. An edit comes before the flag, which a pipeline can't pass. */
-function offerAfter(own: Hint, run: StepRun, lead = 'Or'): Hint {
+function offerAfter(context: PlanContext, own: Hint, run: StepRun, lead = 'Or'): Hint {
   const { item, desired } = run;
   const isPlain = own === KEEP_LIVE_VALUE;
   const flag = `plan with --replace ${quoteArgument(run.address)}`;
   const edit = hasImmutableEdit(run) ? REPLACE : replaceOnEdit(run);
   // No key replaces for a difference that the playbook did not cause.
   if (edit === null && isPlain && !item.step.module?.isShipped && desired['name'] !== undefined)
-    return advice`To get a new one${withoutData(run)}, give it ${anotherName(item)}${unlessPruning(' and use --prune')}, or ${flag}.${besidesName(run)}`;
+    return advice`To get a new one${withoutData(run)}, give it ${anotherName(item)}${unlessPruning(' and use --prune')}, or ${flag}.${besidesName(run)}${oldQueueStays(context, run)}`;
   const way = edit === null ? flag : advice`add ${stepEdit(edit)} to ${placeOfKeys(item)}${FOR_ONE_APPLY}, or ${flag}`;
   return isPlain
     ? advice`To replace it${withoutData(run)}, ${way}.`

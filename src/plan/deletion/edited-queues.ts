@@ -9,6 +9,7 @@ import { localAddress } from '../../core/steps/step.ts';
 import { lazily, objectOf, once } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { StepResources } from '../../ownership/identity/step-resources.ts';
+import { isProtected, protectionOf } from '../../ownership/protection/protection.ts';
 import type { Planning } from '../context.ts';
 import { isConverging } from '../prepare/prepare.ts';
 
@@ -33,6 +34,12 @@ export function editedQueues({ prepared, ownership, stackRows }: Planning): (own
     // An element that has only shifted to this position is no edit.
     return steps.some(({ address, now }) => now === null || (address === step && now.step === step));
   };
+}
+
+/** Whether the resource is a queue that would be held if its step were given another name. */
+export function isHeldOnceEdited({ prepared, ownership }: Planning, owned: Owned): boolean {
+  if (!isConverging(prepared) || !holdsMessages(ownership, owned)) return false;
+  return isProtected(protectionOf(ownership, owned, { needsConsent: true }));
 }
 
 function loopKey(stack: string, playbook: string, type: string, address: string): string {

@@ -339,6 +339,7 @@ const scenes: Record<string, Scene<Cloud>> = {
       byHand('pubsub', 'PUT', `/v1/${PROJECT}/subscriptions/worker`, { topic: '_deleted-topic_' }),
     ),
     says: 'give it another name',
+    announces: 'the old one stays until you list it under unprotect',
     deletes,
   },
   "a new image under the cloud's own protection": {
