@@ -133,6 +133,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
       hasListedUsers: rules.deletion.refused?.users !== undefined,
       mustBeEmpty: rules.deletion.refused?.contents !== undefined,
+      insteadOfDelete: (live, urn) => rules.deletion.refusal?.(live, urn)?.hint,
       hasRevisions: rules.order?.revisions !== undefined,
       isKey: rules.secrets.issued !== undefined,
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
