@@ -62,6 +62,12 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
     edit: /diskSizeGb: 0$/,
     reason: 'GKE takes 0 for its default in a create, and for no change in an update. The apply fails, and says so.',
   },
+  "a deleted key's entries": {
+    // The description is the marker of whichever step wrote to the shared secret last.
+    fits: /^(stays: lockbox secret \S+: parts\.versions\.entries\[(id|value|json|pem)\]|\w+: lockbox secret \S+: parts\.versions\.description = infra step=)/,
+    edit: / \w+_entry: dropped$/,
+    reason: 'The step gets the key that a create makes. The old key no longer works, and the plan names its entries.',
+  },
   'a Lockbox version that awaits its destruction': {
     fits: /^stays: lockbox secret \S+: parts\.versions\./,
     reason: 'Lockbox destroys a deleted version only after a waiting period.',
