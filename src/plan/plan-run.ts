@@ -6,7 +6,7 @@ import { groupBy } from '../core/graph.ts';
 import type { LeftoversRow } from '../core/log/stack-rows.ts';
 import { outputsReadBy, uncheckedIn } from '../core/steps/needed-outputs.ts';
 import type { Output } from '../core/steps/step.ts';
-import { playbooksIn } from '../core/steps/step.ts';
+import { isOfNoetl, playbooksIn } from '../core/steps/step.ts';
 import { digestOf, referencesIn } from '../core/values/value.ts';
 import { placeNames } from '../ownership/place-names.ts';
 import type { PlanContext } from './context.ts';
@@ -93,7 +93,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       ...draft.diagnostics,
       ...warnings,
       ...outputsInLog(published),
-      ...missingCredentials(runs),
+      ...missingCredentials(prepared, runs),
       ...undecidedNote(runs),
       ...rollbackNotes(prepared, runs),
     ],
@@ -144,9 +144,12 @@ export function isUndecided({ change, held }: StepRun): boolean {
   return change === 'unknown' && held === null;
 }
 
-/** Without this error, a script would take the offline plan for a live one. The steps' own diagnostics have the cause. */
-function missingCredentials(runs: readonly StepRun[]): readonly Diagnostic[] {
-  const { length } = runs.filter(({ lacksCredential }) => lacksCredential);
+/**
+ * Without this error, a script would take the offline plan for a live one. The steps' own diagnostics have the cause.
+ * NoETL plans without credentials, so its playbooks may too.
+ */
+function missingCredentials({ playbook }: Prepared, runs: readonly StepRun[]): readonly Diagnostic[] {
+  const { length } = runs.filter(({ lacksCredential, item }) => lacksCredential && !isOfNoetl([playbook], item));
   if (length === 0) return [];
   const steps = length === 1 ? '1 step that may write lacks its' : `${length} steps that may write lack their`;
   const hint = 'Provide it, or plan with --offline.';

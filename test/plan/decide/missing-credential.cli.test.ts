@@ -34,9 +34,17 @@ test.each([
   expect(ended.code, ended.stdout + ended.stderr).toBe(code);
 });
 
+test("a playbook in NoETL's syntax is planned without its credential", async () => {
+  const cloud = await openProject();
+  cloud.declare([topic('orders')]);
+  cloud.switchToNoetl();
+  const { code, stdout } = await cloud.run(['plan', 'playbook.yaml'], NO_TOKEN);
+  expect([code, stdout]).toEqual([0, expect.stringContaining('No digest')]);
+});
+
 test('on Yandex Cloud, a missing yc is a missing credential', async () => {
   const cloud = await openYcCloudInside();
-  cloud.gateway();
+  cloud.gateway((text) => text.replace('noetl.io/v2', 'infra/v1'));
   const plan = (...flags: string[]) =>
     cloud.run(['plan', 'playbook.yaml', ...flags], { INFRA_YC: '', PATH: '/nonexistent' });
   expect(await plan()).toMatchObject({ code: 4, stdout: expect.stringContaining('There is no yc in PATH') });
