@@ -3,6 +3,7 @@
 import { quoteArgument, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
+import { UNSCOPED } from '../core/log/facts.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { isOfNoetl } from '../core/steps/step.ts';
 import { stackWords } from '../ownership/claims.ts';
@@ -76,7 +77,11 @@ export function whyNotExclusive(run: StepRun, setting: Setting): readonly Diagno
   if (claims[0] !== undefined && isExclusive(setting, run)) {
     const mayShare = setting.ports.exclusive === undefined && run.kind === 'ensure';
     const sharing = mayShare ? ' To let stacks share resources, write exclusive: false in infra.yaml.' : '';
-    const hint = `Check this stack's values, or read the resource with a describe step. To move it to this stack, plan with ${flagFor(claims[0])}.${sharing}`;
+    const check =
+      run.stack === UNSCOPED
+        ? 'This run has no stack. If --stack is missing, plan with it. Otherwise'
+        : "Check this stack's values, or";
+    const hint = `${check} read the resource with a describe step. To move it to this stack, plan with ${flagFor(claims[0])}.${sharing}`;
     return [diagnostic('NOT_OURS', `It belongs to ${stackWords(claims)}.`, { hint })];
   }
   const contents = run.otherContents.filter(isStaying);

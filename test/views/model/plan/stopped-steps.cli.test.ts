@@ -41,8 +41,12 @@ test('a long plan ends with the steps that Google will probably refuse, and a sh
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('May fail');
 });
 
-test('a plan without a stack says so if a stack owns its resources', async () => {
+test.each([
+  ['is blocked', false],
+  ['may share them', true],
+])('a plan without a stack says so if a stack owns its resources, and it %s', async (_, mayShare) => {
   const cloud = await openEmptyShop();
+  if (mayShare) cloud.letStacksShare();
   cloud.write({ steps: [topic('one')], defaults: { stack: 'prod' } });
   await cloud.converge();
   cloud.write({ steps: [topic('one')], defaults: { stack: undefined } });
