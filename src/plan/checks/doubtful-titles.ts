@@ -1,6 +1,8 @@
 // A new title renames the resource that the log has at the step's address. That is wrong if the address has passed to
 // another element or step.
 
+import { editInWords } from '../../core/advised-edits.ts';
+import { advice } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { leftoversOf } from '../../core/log/stack-rows.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
@@ -28,7 +30,7 @@ export function judgeNewTitle(run: StepRun, context: PlanContext): readonly Diag
   }
   if (!isGrave || !hasLeftPlaybook(run, context)) return [];
   const detail = `An earlier apply has left ${from} behind, so ${to} may be a new step with the same name. ${HANDS_OVER}`;
-  const hint = `To get a new resource, give the step another name or loop key. To rename ${from}, apply once with that title first.`;
+  const hint = advice`To get a new resource, give the step ${editInWords('another name or loop key')}. To rename ${from}, apply once with that title first.`;
   return [blockedBy('reused_step', detail, { hint })];
 }
 

@@ -28,7 +28,7 @@ export async function refusePlaceholder(context: PlanContext, run: StepRun): Pro
       code.some((one) => isAtOrBelow(withoutPositions(path), one)) &&
       isUnedited(run, former, path),
   );
-  if (lost.length > 0) revise([{ run, change: 'blocked', diagnostics: [refusal(lost, former)] }]);
+  if (lost.length > 0) revise([{ run, change: 'blocked', diagnostics: [refusal(lost, former.urn)] }]);
 }
 
 function isUnedited({ desired }: StepRun, { lastDesired }: Owned, path: string): boolean {
@@ -36,10 +36,11 @@ function isUnedited({ desired }: StepRun, { lastDesired }: Owned, path: string):
   return jsonEquals(valuesIn(displayObject(desired)), valuesIn(lastDesired));
 }
 
-function refusal(lost: readonly Reset[], { urn }: Owned): Diagnostic {
+/** The `entry` of `unprotect` is plain text, because a report would shorten a mention to kind and name. */
+function refusal(lost: readonly Reset[], entry: string): Diagnostic {
   const lines = lost.map(({ path, actual }) => `${path}: ${JSON.stringify(actual)}`).join(', ');
   const detail =
     "The old resource runs deployed code. The new one would start with the playbook's value under create_only.";
-  const hint = `Declare the deployed value: ${lines}. To start without it, list ${urn} under unprotect.`;
+  const hint = `Declare the deployed value: ${lines}. To start without it, list ${entry} under unprotect.`;
   return blockedBy('deployed_code', detail, { hint });
 }

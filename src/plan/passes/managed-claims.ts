@@ -27,6 +27,6 @@ export async function warnOfManagers(draft: PlanDraft): Promise<void> {
 function adviseNoPrune({ diagnostics }: StepRun): void {
   const at = diagnostics.findIndex(({ code }) => code === 'NOT_PRUNED');
   const found = diagnostics[at];
-  if (found !== undefined)
-    diagnostics[at] = { ...found, hint: 'Another resource manages it, so stop managing it with infra forget.' };
+  const hint = "Another resource manages it, so stop managing it. The plan's warning has the forget command.";
+  if (found !== undefined) diagnostics[at] = { ...found, hint };
 }
