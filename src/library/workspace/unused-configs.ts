@@ -9,7 +9,6 @@ import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
 import { literalValue } from '../../playbook/yaml/parse-with-schema.ts';
 import { readYaml } from '../../playbook/yaml/read.ts';
 import type { Listener } from '../caller.ts';
-import type { VerbName } from '../run/call.ts';
 import type { Configuration, ConfigurationRequest } from './configuration.ts';
 
 type Playbooks = readonly Pick<PlaybookFile, 'fullPath'>[];
@@ -19,11 +18,11 @@ const MISSPELT_NAME = 'infra.yml';
 const SAID = new WeakMap<Listener, Set<string>>();
 
 /** The commands whose writes a policy or a guard may forbid. */
-const JUDGED_COMMANDS: readonly VerbName[] = ['plan', 'apply', 'destroy', 'exec'];
+const JUDGED_COMMANDS: readonly string[] = ['plan', 'apply', 'destroy', 'exec'];
 
 /** Warns at once: the result of an apply comes after its writes. Throws DiagnosticError if those would escape their rules. */
 export async function checkUnusedConfigs(
-  call: ConfigurationRequest & { readonly listener: Listener; readonly command: VerbName },
+  call: ConfigurationRequest & { readonly listener: Listener; readonly command: string },
   config: Configuration,
   playbooks: Playbooks,
 ): Promise<void> {
