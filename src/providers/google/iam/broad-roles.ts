@@ -1,4 +1,5 @@
 import type { FieldGrant } from '../../../core/changes/field-dangers.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
 import POLICY_SETTERS from './policy-setters.json' with { type: 'json' };
 
 // policy-setters.json has the roles of preflight/roles.json that can set a policy on more than a bucket's objects.
@@ -15,7 +16,9 @@ export const isCustomRole = (role: string) => /^(projects|organizations)\/[^/]+\
 
 /** The same test as that of policy-setters.json, for a custom role's permissions. */
 export function setsPolicies(permissions: readonly string[]): boolean {
-  return permissions.some((one) => one.endsWith('.setIamPolicy') && one !== 'storage.objects.setIamPolicy');
+  const isNarrow = (permission: string) =>
+    CONVENTIONS.some(({ narrowPolicySetter }) => narrowPolicySetter === permission);
+  return permissions.some((one) => one.endsWith('.setIamPolicy') && !isNarrow(one));
 }
 
 export function withBreadth(grant: FieldGrant): FieldGrant {

@@ -56,6 +56,8 @@ export interface Conventions {
   readonly shortPaths?: { readonly full: string; readonly path: string };
   /** The paths that write a policy, where they don't end in `setIamPolicy`. */
   readonly policyWrites?: RegExp;
+  /** A permission to set policies that reaches so little that it makes nobody an administrator. */
+  readonly narrowPolicySetter?: string;
   readonly grantsInField?: GrantsInField;
   /** The full names of the resources whose policies take no conditions, and so have version 1. */
   readonly plainPolicies?: RegExp;

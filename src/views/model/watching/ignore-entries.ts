@@ -83,15 +83,15 @@ export function revokeGrantsSteps(
 }
 
 const GRANT_STEPS: Readonly<Record<CloudName, string>> = {
-  google: 'google.iam.bindings.ensure',
-  yandex: 'yandex.iam.grant.ensure',
+  google: 'a google.iam.bindings.ensure step',
+  yandex: 'a yandex.iam.grant.ensure step',
 };
 
 /** A public grant gets no entry of `ignore`, and may still be meant. */
 export function keepPublicSteps(grants: readonly UncoveredGrant[]): readonly NextStep[] {
   return Object.entries(GRANT_STEPS)
     .filter(([cloud]) => grants.some(({ urn, isPublic }) => isPublic && urn.startsWith(`${cloud}:`)))
-    .map(([, action]) => ({ label: `To keep a public grant, declare it in a ${action} step, and apply.` }));
+    .map(([, step]) => ({ label: `To keep a public grant, declare it in ${step}, and apply.` }));
 }
 
 export function acceptGrantsSteps({

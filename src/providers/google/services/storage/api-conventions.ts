@@ -19,4 +19,5 @@ export const conventions: Conventions = {
     }),
   },
   policyWrites: /^storage\/\w+\/b\/.+\/iam$/,
+  narrowPolicySetter: 'storage.objects.setIamPolicy',
 };
