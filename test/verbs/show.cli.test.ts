@@ -13,6 +13,7 @@ async function openQueues() {
 
 test('the list has a line for each resource, with its step and all its stacks, and sends no request', async () => {
   const folder = await openQueues();
+  folder.cloud.letStacksShare();
   await folder.confirmFlat('apply app.yaml --stack second --target orders');
   folder.cloud.resetRequests();
   const { stdout } = await folder.cloud.run(['show']);

@@ -65,6 +65,8 @@ describe("a project's delete and the deletion protection of an instance in it", 
     ['off', null, {}],
   ])('turned %s by hand in another stack: destroy holds the project as %s', async (_, held, fields) => {
     const cloud = await openProjectWith([shop]);
+    // Otherwise the other stack's claim blocks the delete, whatever the protection is.
+    cloud.letStacksShare();
     await applySteps(cloud, [instance(FREE, { name })], { stack: 'data' });
     await byHand(cloud, 'PATCH', name, fields);
     cloud.declare([shop]);
