@@ -28,7 +28,7 @@ export async function refusePlaceholder(context: PlanContext, run: StepRun): Pro
       code.some((one) => isAtOrBelow(withoutPositions(path), one)) &&
       isUnedited(run, former, path),
   );
-  if (lost.length > 0) revise([{ run, change: 'blocked', diagnostics: [refusal(lost, former.urn)] }]);
+  if (lost.length > 0) revise([{ run, change: 'blocked', diagnostics: [refusal(run, lost, former.urn)] }]);
 }
 
 function isUnedited({ desired }: StepRun, { lastDesired }: Owned, path: string): boolean {
@@ -37,10 +37,13 @@ function isUnedited({ desired }: StepRun, { lastDesired }: Owned, path: string):
 }
 
 /** The `entry` of `unprotect` is plain text, because a report would shorten a mention to kind and name. */
-function refusal(lost: readonly Reset[], entry: string): Diagnostic {
-  const lines = lost.map(({ path, actual }) => `${path}: ${JSON.stringify(actual)}`).join(', ');
+function refusal({ item }: StepRun, lost: readonly Reset[], entry: string): Diagnostic {
+  // A shipped module's input has the name of the field that it fills.
+  const isInput = item.step.module?.isShipped === true;
+  const keyOf = (path: string) => (isInput ? path.split('.').at(-1) : path);
+  const lines = lost.map(({ path, actual }) => `${keyOf(path)}: ${JSON.stringify(actual)}`).join(', ');
   const detail =
     "The old resource runs deployed code. The new one would start with the playbook's value under create_only.";
-  const hint = `Declare the deployed value: ${lines}. To start without it, list ${entry} under unprotect.`;
+  const hint = `Declare the deployed value${isInput ? ' under with' : ''}: ${lines}. To start without it, list ${entry} under unprotect.`;
   return blockedBy('deployed_code', detail, { hint });
 }
