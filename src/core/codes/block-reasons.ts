@@ -72,8 +72,9 @@ export const BLOCK_REASONS = {
   },
   title_taken: {
     explanation:
-      'The step has a new `displayName` or `title`, and a resource that no stack of the log owns has that already. The step would overwrite it.',
-    remedy: 'Choose a title that is free. To manage the other resource, give the step its `name`.',
+      "The step has a new `displayName` or `title` that is taken, by another step's resource or by one that no stack owns. The step would overwrite that resource.",
+    remedy:
+      "Choose a title that is free. To manage the other resource, give the step its `name`, or rename the step if the resource is another step's.",
   },
   reused_step: {
     explanation:

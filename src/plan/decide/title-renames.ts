@@ -1,11 +1,13 @@
 // Some resources are found by their title, such as alert policies. A step with a new title renames its resource in
 // place, if that is its own and an update can do all that the step asks for. Otherwise it means a new one. A title
-// that somebody else's resource has blocks the step.
+// that somebody else's resource has, or another step's, blocks the step.
 
 import { advice, type Hint, infra } from '../../core/command-hints.ts';
 import { blockedBy, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { isRecordOf } from '../../ownership/identity/step-records.ts';
 import { type NewTitle, type RenameObstacle, StepResources, titleOf } from '../../ownership/identity/step-resources.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredByListedStacks } from '../declared/in-other-stacks.ts';
 import { declaredElsewhere, stackOf } from '../declared/in-own-stack.ts';
@@ -25,10 +27,17 @@ export async function renamingInPlace(
   const { prepared, ownership } = context;
   const { item, urn, desired } = asNew;
   if (!isConverging(prepared) || item.reconcile === 'adopt' || urn === null) return asNew;
-  const edit = new StepResources(ownership, prepared.declared).newTitleOf(item, desired);
-  if (edit === null || ownership.entryOf(urn) !== null) return asNew;
+  const resources = new StepResources(ownership, prepared.declared);
+  const edit = resources.newTitleOf(item, desired);
+  if (edit === null) return asNew;
   const { former, obstacle } = edit;
-  if (hasFoundOther(asNew, former)) return refusingTakenTitle(asNew, edit);
+  const taken = ownership.entryOf(urn, asNew.stack);
+  if (taken !== null) {
+    if (!hasFoundOther(asNew, former) || !isOfOtherStep(asNew, taken)) return asNew;
+    const isStepRenamed = asNew.change !== 'update' && (await keepsEachResource(context, resources, item, former));
+    return isStepRenamed ? asNew : refusingTakenTitle(asNew, edit, taken);
+  }
+  if (hasFoundOther(asNew, former)) return refusingTakenTitle(asNew, edit, null);
   const notRenamed = (why: Reason) => withWarning(asNew, edit, why);
   if (obstacle !== null) return notRenamed(obstacle);
   // The intent of an interrupted rename finds the resource under either title.
@@ -96,10 +105,41 @@ function hasFoundOther({ live, liveId, settlement }: StepRun, former: Owned): bo
   return live !== null && liveId !== former.resourceId && settlement === null;
 }
 
+/** Another stack's resource has its own check, and the elements of a loop without keys may shift. */
+function isOfOtherStep({ item, stack }: StepRun, taken: Owned): boolean {
+  if (taken.stack !== stack || taken.step === null || isRecordOf(item, taken, taken.resourceType)) return false;
+  const { isPositional, isCounted, name } = item.step;
+  return !((isPositional || isCounted) && stepNameOf(taken) === name);
+}
+
+/**
+ * Whether the step's `former` resource has passed to another step, and that step's too, and so on. Then the steps have
+ * only got each other's names. After an edit of their titles, one resource is left without a step.
+ */
+async function keepsEachResource(context: PlanContext, resources: StepResources, item: PreparedStep, former: Owned) {
+  const alike = [...context.prepared.declared.values()].filter(
+    ({ spec }) => spec.kind === 'ensure' && spec.resourceType === former.resourceType,
+  );
+  const passed = new Set([former]);
+  for (const owned of passed) {
+    const heir = alike.find((other) => resources.namedBy(other)?.urn === owned.urn);
+    if (heir === undefined) return await isDeclaredByOthers(context, item, owned);
+    const edit = resources.newTitleOf(heir);
+    if (edit !== null) passed.add(edit.former);
+  }
+  return true;
+}
+
 /** The step would overwrite the other resource, and prune its own. One that only reports gets a warning. */
-function refusingTakenTitle(run: StepRun, { before, now }: NewTitle): StepRun {
-  const detail = `Another resource has the title ${JSON.stringify(now)}. The step would manage that one in place of ${JSON.stringify(before)}.`;
-  const hint = `Choose a title that is free. To manage the other resource, write this in the step's input, without parent: name: ${run.liveId}`;
+function refusingTakenTitle(run: StepRun, { before, now }: NewTitle, taken: Owned | null): StepRun {
+  const holder = taken === null ? 'Another resource' : `The resource of step ${taken.step}`;
+  const detail = `${holder} has the title ${JSON.stringify(now)}. The step would manage that one in place of ${JSON.stringify(before)}.`;
+  const way =
+    taken === null
+      ? `write this in the step's input, without parent: name: ${run.liveId}`
+      : 'give the step a new name or loop key.';
+  const freeing = taken === null ? '' : ', or free this one in an earlier apply';
+  const hint = `Choose a title that is free${freeing}. To manage the other resource, ${way}`;
   const why = blockedBy('title_taken', detail, { hint });
   if (run.item.held === null) revise([{ run, change: 'blocked', diagnostics: [why] }]);
   else run.note({ ...why, severity: 'warning' });

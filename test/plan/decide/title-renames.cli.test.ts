@@ -239,6 +239,11 @@ describe("a new title that is another resource's", () => {
     expect(await titlesIn(cloud)).toEqual(['Free', 'New']);
   });
 
+  it('advises no delete of the old resource', async () => {
+    const { steps } = await planSteps((await besideTheirs()).cloud, [alert('New')]);
+    expect(steps[1]).toMatchObject({ change: 'delete', diagnostics: [{ hint: 'Fix alert first.' }] });
+  });
+
   it('is taken with the line of the hint', async () => {
     const { cloud, name } = await besideTheirs();
     const { diagnostics } = stepAt(await planSteps(cloud, [alert('New')]), 'alert');
@@ -261,6 +266,55 @@ describe("a new title that is another resource's", () => {
     const cloud = await having(key('2026'), key('theirs', 'other'));
     await cloud.confirm('forget other --stack prod');
     expect(await changesOf(cloud, [key('theirs')])).toEqual(['blocked', 'delete']);
+  });
+});
+
+describe('a new title that another step has applied', () => {
+  const alerts = (titles: Readonly<Record<string, string>>) =>
+    Object.entries(titles).map(([step, title]) => alert(title, {}, step));
+  const APPLIED = alerts({ a: 'A', b: 'B', c: 'C' });
+  const blockedIn = async (cloud: Cloud, steps: readonly Step[]) =>
+    (await planSteps(cloud, steps)).steps.flatMap(({ address, diagnostics }) =>
+      diagnostics[0]?.reason === 'title_taken' ? address : [],
+    );
+
+  it('blocks the step, also after an apply of the rest, until the step has another name', async () => {
+    const cloud = await having(...APPLIED);
+    expect(await blockedIn(cloud, alerts({ a: 'B', c: 'C' }))).toEqual(['a']);
+    expect(await blockedIn(cloud, alerts({ a: 'B', b: 'C', c: 'D' }))).toEqual(['a', 'b']);
+    expect(await blockedIn(cloud, alerts({ a: 'B', b: 'D', c: 'C' }))).toEqual(['a']);
+    for (const _ of [1, 2]) expectExit(await cloud.converge('--prune'), 5);
+    expect((await titlesIn(cloud)).sort()).toEqual(['A', 'B', 'C', 'D']);
+    expect(await changesOf(cloud, alerts({ other: 'B', b: 'D', c: 'C' }))).toEqual(['delete']);
+  });
+
+  it('is free once the other step has renamed its resource', async () => {
+    const cloud = await having(...APPLIED);
+    await applySteps(cloud, alerts({ a: 'A', b: 'D', c: 'C' }));
+    expect(await changesOf(cloud, alerts({ a: 'B', b: 'D', c: 'C' }))).toEqual(['update']);
+  });
+
+  it("blocks two steps that swap their titles, and would overwrite each other's resource", async () => {
+    const pair = (a: string, b: string) => [alert(a, {}, 'a'), alert(b, { combiner: 'AND' }, 'b')];
+    expect(await blockedIn(await having(...pair('A', 'B')), pair('B', 'A'))).toEqual(['a', 'b']);
+  });
+
+  it('blocks no step that is only renamed', async () => {
+    const cloud = await having(...APPLIED);
+    expect(await changesOf(cloud, alerts({ b: 'A', c: 'B', d: 'C' }))).toEqual([]);
+    await applySteps(cloud, alerts({ b: 'A', a: 'B', c: 'C' }));
+    expect(await changesOf(cloud, alerts({ b: 'A', a: 'B', c: 'C' }))).toEqual([]);
+  });
+
+  it.each([
+    ['with', (title: string) => ({ key: title.toLowerCase(), title })],
+    ['without', (title: string) => ({ title })],
+  ])('blocks no element that moves in a loop %s keys', async (_, element) => {
+    const loop = (...titles: readonly string[]) =>
+      alert('{{ iter.one.title }}', {}, 'alert', {}, { loop: { in: titles.map(element), iterator: 'one' } });
+    const cloud = await having(loop('A', 'B', 'C'));
+    expect(await changesOf(cloud, [loop('C', 'A', 'B')])).toEqual([]);
+    expect(await changesOf(cloud, [loop('B', 'C')])).toEqual(['delete']);
   });
 });
 
