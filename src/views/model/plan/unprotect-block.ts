@@ -4,7 +4,7 @@ import { shortList } from '../../../core/diagnostics.ts';
 import type { PlanStep } from '../../../core/documents/plan.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { isUrn } from '../../../core/steps/address.ts';
-import { escapeText } from '../../text.ts';
+import { escapeText, wrap } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
 
 /** `followsApply`: other advice asks for an apply first, which would warn of an entry whose step is still there. */
@@ -19,7 +19,7 @@ export function unprotectBlocks(
   return [...groupBy(offers, ({ file }) => file)].flatMap(([file, own]) => {
     const hasKey = own.some((offer) => offer.hasKey);
     const entries = [...groupBy(own, ({ words, mustBeEmpty }) => lossOf(words, mustBeEmpty))].flatMap(
-      ([loss, alike]) => [`  # ${escapeText(loss)}`, ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`))],
+      ([loss, alike]) => [...commentLines(loss), ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`))],
     );
     const what = escapeText(shortList(own.map(({ address }) => labelOf(address))));
     const where = `${hasKey ? 'the list unprotect in ' : ''}${escapeText(file)}`;
@@ -27,6 +27,12 @@ export function unprotectBlocks(
     const when = followsApply && own.some(({ address }) => !isUrn(address)) ? ' after that apply' : '';
     return { label: `To delete ${what}, add this to ${where}${when}:`, lines: [{ snippet }] };
   });
+}
+
+/** A block to paste is never wrapped, so its comments must fit into 80 columns. */
+function commentLines(text: string): readonly string[] {
+  const start = '  # ';
+  return wrap(escapeText(text), 80 - start.length).map((line) => start + line);
 }
 
 function lossOf(words: PlanStep['words'], mustBeEmpty = false): string {

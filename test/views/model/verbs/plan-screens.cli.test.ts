@@ -159,7 +159,8 @@ test('a held destroy', async () => {
       protect: "{{ false if infra.stack == 'dev' else omit }}"
     To delete machine, uploads, add this to playbook.yaml after that apply:
     unprotect:
-      # Deletes the Compute Engine instance, and the data on its disks with autoDelete.
+      # Deletes the Compute Engine instance, and the data on its disks with
+      # autoDelete.
       - google:compute:instances:projects/acme-dev/zones/europe-west1-b/instances/worker
       # Deletes the Cloud Storage bucket, if it is empty.
       - google:storage:buckets:b/uploads-dev
