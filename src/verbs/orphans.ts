@@ -38,6 +38,7 @@ import { type DeclaredResource, declaredResources, prepareAll } from '../plan/de
 import { withEarlyReads } from '../plan/decide/resolve-identities.ts';
 import { mayUseCandidate } from '../plan/deletion/declared-users.ts';
 import { enterCandidates } from '../plan/deletion/deletion-planner.ts';
+import { editedQueues } from '../plan/deletion/edited-queues.ts';
 import { logGapIn } from '../plan/deletion/incomplete-log.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
@@ -88,6 +89,7 @@ interface Search extends Selection {
   readonly playbooks: readonly Playbook[];
   readonly declared: Declarations;
   readonly ownership: Ownership;
+  readonly isEditedQueue: (orphan: Owned) => boolean;
 }
 
 export const EXACT_URN =
@@ -102,7 +104,11 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const ownership = await withAliases(request, logged, declared);
   refuseUnknownNames(request, ownership);
 
-  const search = { request, playbooks, declared, ownership, ...selectOrphans(request, ownership, declared) };
+  const { stackRows } = request.state;
+  const tests = playbooks.map((one) => editedQueues({ prepared: prepareAll(request, one), ownership, stackRows }));
+  const isEditedQueue = (orphan: Owned) => tests.some((test) => test(orphan));
+  const selection = selectOrphans(request, ownership, declared);
+  const search = { request, playbooks, declared, ownership, isEditedQueue, ...selection };
   const report = await reportOf(search);
   return { report, ...(await prepareCleanUp(search)) };
 }
@@ -145,7 +151,8 @@ function selectOrphans(request: OrphansRequest, ownership: Ownership, declared: 
   return { all, orphans, excluded };
 }
 
-async function reportOf({ request, declared, ownership, all, orphans }: Search): Promise<FoundOrphans['report']> {
+async function reportOf(search: Search): Promise<FoundOrphans['report']> {
+  const { request, declared, ownership, all, orphans } = search;
   const { state, stack } = request;
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
   const notice = stackNotice(ownership.model, request.isStackGiven ? stack : null);
@@ -158,7 +165,7 @@ async function reportOf({ request, declared, ownership, all, orphans }: Search):
     command: 'orphans',
     target: request.target,
     stack,
-    orphans: orphanEntries(request, ownership, orphans),
+    orphans: orphanEntries(search),
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack).filter(
       ({ urn, stacks }) => !(stacks.every(request.isListedStack) && isSharedByDesign(ownership, urn)),
     ),
@@ -196,6 +203,7 @@ async function prepareCleanUp(search: Search): Promise<Omit<FoundOrphans, 'repor
     ownership,
     orphans,
     excluded,
+    isEditedQueue: search.isEditedQueue,
     unnamed: request.targets.length === 0 ? [] : all.filter((one) => !orphans.includes(one) && !excluded.includes(one)),
     declared: [...staying, ...declared.places],
     graph,
@@ -206,9 +214,12 @@ async function prepareCleanUp(search: Search): Promise<Omit<FoundOrphans, 'repor
   };
 }
 
-function orphanEntries({ state, playbooks }: OrphansRequest, ownership: Ownership, orphans: readonly Owned[]) {
-  const obstaclesOf = pruneObstacles(ownership, playbooks, orphans);
-  return orphans.map((item) => ({ ...reportEntry(ownership, state, item), obstacles: obstaclesOf(item) }));
+function orphanEntries({ request: { state, playbooks }, ownership, orphans, isEditedQueue }: Search) {
+  const obstaclesOf = pruneObstacles(ownership, playbooks, orphans, isEditedQueue);
+  return orphans.map((item) => ({
+    ...reportEntry(ownership, state, item, isEditedQueue(item)),
+    obstacles: obstaclesOf(item),
+  }));
 }
 
 /** The resources that the log has, and does not know to be deleted. */

@@ -14,7 +14,11 @@ import type { Planning } from '../context.ts';
 import { isConverging } from '../prepare/prepare.ts';
 
 /** Returns a test for whether an undeclared resource holds messages, and its step now means another one. */
-export function editedQueues({ prepared, ownership, stackRows }: Planning): (owned: Owned) => boolean {
+export function editedQueues({
+  prepared,
+  ownership,
+  stackRows,
+}: Pick<Planning, 'prepared' | 'ownership' | 'stackRows'>): (owned: Owned) => boolean {
   const resources = new StepResources(ownership, prepared.declared);
   const byLoop = lazily(() =>
     groupBy(

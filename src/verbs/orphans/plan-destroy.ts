@@ -29,6 +29,7 @@ export interface CleanUpRequest extends Pick<Advising, 'ports'> {
   readonly catalogues: Catalogues;
   readonly ownership: Ownership;
   readonly orphans: readonly Owned[];
+  readonly isEditedQueue: (orphan: Owned) => boolean;
   /** These stay, and so do their containers. */
   readonly declared: readonly Placed[];
   readonly excluded: readonly Placed[];
@@ -78,7 +79,12 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
       way: 'clean-up',
       ownership,
       graph: request.graph,
-      candidates: orphans.map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
+      candidates: orphans.map((owned) => ({
+        owned,
+        name: owned.urn,
+        needsConsent: request.isEditedQueue(owned),
+        whyUndeletable: undeletable.get(owned.urn),
+      })),
       staying: { declared: request.declared, excluded: request.excluded, keepers: request.keepers },
       live: request.live,
       found: request.includeFound ? 'delete' : 'keep',

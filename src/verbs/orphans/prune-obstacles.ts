@@ -9,7 +9,12 @@ import { UseGraph } from '../../ownership/uses/use-graph.ts';
 import { Declarations } from '../../plan/declared/in-playbook.ts';
 
 /** Returns a function that says why a plan of these playbooks would hold or skip an orphan. It sends no request. */
-export function pruneObstacles(ownership: Ownership, playbooks: readonly Playbook[], orphans: readonly Owned[]) {
+export function pruneObstacles(
+  ownership: Ownership,
+  playbooks: readonly Playbook[],
+  orphans: readonly Owned[],
+  isEditedQueue: (orphan: Owned) => boolean,
+) {
   const ofOpenEdits = namedByOpenEdits(ownership, orphans);
   const parts = playbooks.flatMap(playbooksIn);
   const declarations = new Declarations(ownership, {}).add(parts, new Map());
@@ -19,7 +24,7 @@ export function pruneObstacles(ownership: Ownership, playbooks: readonly Playboo
     const candidate = { owned: orphan, isOfNoetl: isOfNoetl(playbooks, orphan) };
     const protection = protectionOf(ownership, orphan, {
       passesLoose: candidate.isOfNoetl,
-      needsConsent: isOnlyCopy(orphan),
+      needsConsent: isOnlyCopy(orphan) || isEditedQueue(orphan),
     });
     const hasConsent = listed.has(ownership.keyOf(orphan.urn)) && takesWord(protection, 'prune', 'unprotect');
     const obstacles: PruneObstacle[] = [];

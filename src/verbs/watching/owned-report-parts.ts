@@ -51,7 +51,7 @@ export interface WatchOptions extends Ignores, Pick<ClaimsRequest, 'prices' | 't
 }
 
 /** An owned resource as `log owned` and `orphans` show it. */
-export function reportEntry(ownership: Ownership, { marks }: LogState, item: Owned): OrphanEntry {
+export function reportEntry(ownership: Ownership, { marks }: LogState, item: Owned, needsConsent = false): OrphanEntry {
   const since = marks?.get(item.urn)?.ownedSince ?? null;
   return {
     urn: item.urn,
@@ -60,7 +60,7 @@ export function reportEntry(ownership: Ownership, { marks }: LogState, item: Own
     last_desired: hideSourceValues(item.lastDesired),
     last_execution_id: item.lastExecutionId,
     since: since === null ? null : new Date(since).toISOString(),
-    protected: isProtected(protectionOf(ownership, item)),
+    protected: isProtected(protectionOf(ownership, item, { needsConsent })),
   };
 }
 

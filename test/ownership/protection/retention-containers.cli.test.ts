@@ -120,6 +120,7 @@ it('a resource with an invalid name is left out, except at an endpoint that allo
   const catalogues = new Map([['google', googleCatalogue]]);
   const removal = (isFree: boolean) =>
     planCleanUp({
+      isEditedQueue: () => false,
       excluded: [],
       keepers: [],
       graph: new UseGraph({ ownership: new Ownership(catalogues, model), stackRows: [] }),

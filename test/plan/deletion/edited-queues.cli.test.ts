@@ -32,9 +32,16 @@ async function expectHeldUntilListed(cloud: Cloud): Promise<void> {
   expectExit(await cloud.converge(), 2);
   expectExit(await cloud.converge('--prune'), 2);
   expect(deletes()).toEqual([]);
+  const orphans = (await cloud.run(['orphans', 'playbook.yaml'])).stdout;
+  expect(orphans).toContain('1 orphaned (1 protected)');
+  expect(orphans).toContain('To see that plan:');
+  const cleanUp = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
+  expect(cleanUp.stdout).toContain('clean-up.yaml was not written');
+  expect((await cloud.run(['plan', 'playbook.yaml', '--prune'])).stdout).toContain('unprotect:');
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stdout).not.toMatch(/^(?= +#).{81}/m);
   expect(stdout).not.toContain('--prune');
-  const [, urn] = /unprotect:\n.*\n +- (\S+\/old)\s/.exec(stdout) ?? [];
+  const [, urn] = /unprotect:\n(?: +#.*\n)+ +- (\S+\/old)\s/.exec(stdout) ?? [];
   expect(urn, stdout).toBeDefined();
   cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}unprotect: ["${urn}"]\n`);
   await cloud.applied();
@@ -44,6 +51,7 @@ async function expectHeldUntilListed(cloud: Cloud): Promise<void> {
 it.each(Object.entries(KINDS))('holds a %s whose step has a new name, and prunes it with its step', async (_, of) => {
   const cloud = await openProjectWith([EVENTS, of('old')]);
   expect(await deletesOf(cloud)).toEqual([null]);
+  expect((await cloud.report('orphans playbook.yaml')).orphans).toMatchObject([{ protected: false }]);
   expect(await deletesOf(cloud, of('new'))).toEqual(['protected']);
   await expectHeldUntilListed(cloud);
 });
