@@ -48,7 +48,7 @@ plan:
   see: "[concepts](../concepts.md), [output formats](../reference/formats.md), [deletion](../reference/deletion.md)"
   exits:
     0: The plan was made, with or without changes.
-    2: With `--detailed-exitcode`, the plan has changes or an open edit. A changed protection, `guard` or `authoritative` counts.
+    2: With `--detailed-exitcode`, the plan has changes or an open edit. A changed protection or `authoritative` counts, and so does a step's own `guard`.
     4: A step that may write lacks its credential, or the cloud refuses a credential or a permission.
     5: A guard or a policy refuses the plan.
     6: null
