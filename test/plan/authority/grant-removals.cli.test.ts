@@ -485,7 +485,9 @@ describe('the authority ends', () => {
   test('with the input or the step', async () => {
     const cloud = await withEvesGrants();
     cloud.declare([access({ [BROWSER]: [ANN] }, null)]);
-    expectExit(await cloud.plan('--detailed-exitcode'), 0);
+    const ending = await cloud.plan('--detailed-exitcode');
+    expectExit(ending, 2);
+    expect(ending.plan.steps).toMatchObject([{ change: 'none', record: 'protect' }]);
     cloud.declare([one('other', 'roles/viewer', BO)]);
     expect(removals(await cloud.plan('--prune'))).toEqual([`${BROWSER} ${ANN}`]);
   });

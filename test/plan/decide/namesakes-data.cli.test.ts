@@ -114,7 +114,7 @@ describe('a bucket that somebody made again under its name', () => {
 describe("an object in a bucket's namesake", () => {
   const withEmptyNamesake = async (keys: object) => {
     const stacks = await openStack('dev', [
-      bucket(NAME, { ...keys, input: { name: NAME, project: 'acme-dev' } }),
+      bucket(NAME, { ...keys, input: { name: NAME, project: 'acme-dev', location: 'US' } }),
       { ...OBJECT, ...keys },
     ]);
     await stacks.cloud.outOfBand('DELETE', `${PATH}/o/data.csv`);

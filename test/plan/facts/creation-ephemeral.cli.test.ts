@@ -16,6 +16,7 @@ describe("a preview's bucket is not disposable", () => {
 
   test('after prod has made it again and let go of it', async () => {
     const stacks = await previewsOwn();
+    stacks.cloud.letStacksShare();
     await stacks.cloud.outOfBand('DELETE', PATH);
     await stacks.confirmFlat(`apply ${AS_PROD}`);
     await expectNoWrite(stacks, `destroy ${AS_PROD}`);
@@ -24,6 +25,7 @@ describe("a preview's bucket is not disposable", () => {
 
   test('after prod has claimed it and let go of it, whatever the preview applies next', async () => {
     const stacks = await previewsOwn();
+    stacks.cloud.letStacksShare();
     await stacks.confirmFlat(`apply ${AS_PROD}`);
     await expectNoWrite(stacks, `destroy ${AS_PROD}`);
     stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
@@ -57,6 +59,7 @@ describe("a preview's bucket is not disposable", () => {
 
 test("a preview's new bucket is disposable although prod once shared the old one", async () => {
   const stacks = await previewsOwn();
+  stacks.cloud.letStacksShare();
   await stacks.confirmFlat('apply --stack prod --set project=acme-dev');
   await stacks.confirmFlat('destroy --stack prod --set project=acme-dev');
   await stacks.cloud.outOfBand('DELETE', PATH);
@@ -67,6 +70,7 @@ test("a preview's new bucket is disposable although prod once shared the old one
 
 test("a later create ends the first maker's claim to have made a topic", async () => {
   const stacks = await openStack('dev', [topic('events')]);
+  stacks.cloud.letStacksShare();
   await stacks.cloud.outOfBand('DELETE', '/v1/projects/acme-dev/topics/events');
   await stacks.confirmFlat('apply --stack prod');
   const [{ urn }] = (await stacks.cloud.json('log owned')).owned;
@@ -84,6 +88,7 @@ test.each(['forget', 'destroy'])(
     });
     const project = { step: 'project', action: 'google.cloudresourcemanager.projects.ensure' };
     const stacks = await openStack('pr-1', [secret('acme-dev')]);
+    stacks.cloud.letStacksShare();
     stacks.writeWorkflow([{ ...project, input: { project_id: 'acme-dev', parent: ORG } }], {}, 'project.yaml');
     await stacks.confirmFlat('apply project.yaml --stack dev');
     stacks.writeWorkflow([secret(stacks.cloud.projectOf('acme-dev').name.replace('projects/', ''))], {}, 'prod.yaml');

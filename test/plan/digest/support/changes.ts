@@ -94,6 +94,8 @@ export function googleDraft(cloud: Cloud): Draft {
 export async function openGoogle(): Promise<Cloud> {
   const tokens = { [TOKEN]: PERSON, 'someone-else': PERSON, planner: accountOf('plan') };
   const cloud = await openCloudInside({ tokens, seed: { projects: [{ projectId: 'acme-logs', parent: ORG }] } });
+  // Otherwise the change of the stack would be blocked.
+  cloud.letStacksShare();
   write(cloud, googleDraft(cloud));
   await cloud.applied();
   return cloud;
