@@ -1,4 +1,4 @@
-import { hintText } from '../../../core/command-hints.ts';
+import { advice, hintText, inlineYaml } from '../../../core/command-hints.ts';
 import { type Code, type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
 import { openEditsIn } from '../../../core/documents/open-edits.ts';
 import {
@@ -424,9 +424,13 @@ function ephemeralOffer({ command, stacks, steps, isEphemeral }: Plan): readonly
     hold?.reason === 'retained' &&
     (hold.unprotect !== undefined || ['data', 'kind'].includes(hold.protection?.by ?? ''));
   if (command !== 'destroy' || isEphemeral !== false || stacks.length !== 1 || !steps.some(isByDefault)) return [];
-  const label =
-    'For a throwaway stack, set ephemeral: true in infra.yaml. The resources that it creates from then on are not protected by default.';
-  return [{ label: { advice: [label] } }];
+  const [stack = UNSCOPED] = stacks;
+  // infra.yaml can list only a stack that has a name.
+  if (stack === UNSCOPED) return [];
+  const key = /^(?!(true|false|null)$)[a-z][\w.-]*$/i.test(stack) ? stack : escapeText(JSON.stringify(stack));
+  const line = inlineYaml(`stacks: { ${key}: { ephemeral: true } }`);
+  const offer = advice`For a throwaway stack, merge ${line} into infra.yaml. The resources that it creates from then on are not protected by default.`;
+  return [{ label: { advice: offer } }];
 }
 
 /** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */

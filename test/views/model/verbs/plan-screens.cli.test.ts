@@ -148,8 +148,9 @@ test('a held destroy', async () => {
 
     Plan: 0 to create, 0 to change, 0 to delete; 21 held.
     Digest: <digest>
-    For a throwaway stack, set ephemeral: true in infra.yaml. The resources that it
-    creates from then on are not protected by default.
+    For a throwaway stack, merge stacks: { dev: { ephemeral: true } } into
+    infra.yaml. The resources that it creates from then on are not protected by
+    default.
     To delete db/instance, project/project, make each edit below (for all the steps
     of its module), and apply that first; you lose their contents and their data. To
     leave stack prod unchanged, write this under with in the step db of
@@ -294,8 +295,9 @@ test('a destroy on Yandex Cloud', async () => {
     Plan: 0 to create, 0 to change, 1 to delete (1 loses data); 1 held.
     List price: -69 ₽ a month.
     Digest: <digest>
-    For a throwaway stack, set ephemeral: true in infra.yaml. The resources that it
-    creates from then on are not protected by default.
+    For a throwaway stack, merge stacks: { dev: { ephemeral: true } } into
+    infra.yaml. The resources that it creates from then on are not protected by
+    default.
     To delete assets, add this to playbook.yaml:
     unprotect:
       # Deletes the Object Storage bucket, if it is empty.
@@ -342,3 +344,26 @@ test('a playbook that prunes by default is not advised --prune', async () => {
   expect(text).toContain('Run a plan to delete them.');
   expect(text).not.toContain('--prune');
 });
+
+test.each(['try', '"2027"'])(
+  'the line that a held destroy offers makes the stack %s a throwaway one',
+  async (stack) => {
+    const cwd = temporaryFolder();
+    const run = async (line: string) => (await infraInside([...line.split(' '), '--emulator'], { cwd })).stdout;
+    const destroyAfterApply = async (bucket: string) => {
+      writeFileSync(
+        join(cwd, 'p.yaml'),
+        `apiVersion: infra/v1
+metadata: { name: shop }
+defaults: { project: acme-shop, reconcile: enforce, stack: ${stack} }
+workflow: [{ step: ${bucket}, action: google.storage.buckets.ensure, input: { name: acme-${bucket}, location: EU } }]
+`,
+      );
+      await run(`apply p.yaml --confirm ${JSON.parse(await run('plan p.yaml --format json')).digest}`);
+      return run('destroy p.yaml');
+    };
+    const [line = 'none'] = /stacks: \{.*\}/.exec(await destroyAfterApply('first')) ?? [];
+    writeFileSync(join(cwd, 'infra.yaml'), line);
+    expect(await destroyAfterApply('second')).toContain('- second: delete');
+  },
+);
