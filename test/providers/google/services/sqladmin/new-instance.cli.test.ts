@@ -56,3 +56,16 @@ it('an instance that exists keeps its root as it is', async () => {
   const { writes } = await applySteps(cloud, instance({ settings: { userLabels: { team: 'shop' } } }));
   expect([writes.length, rootPasswordIn(writes)]).toEqual([1, undefined]);
 });
+
+it('an empty rootPassword is told that it must not be empty', async () => {
+  const { plan } = await applySteps(await openProject(), instance({ rootPassword: '' }));
+  expect(notesOf(stepAt(plan, 'it'))).toEqual([expect.stringContaining('a rootPassword that is not empty')]);
+});
+
+it('the refusal of a user without a password names no engine', async () => {
+  const cloud = await openProject();
+  await cloud.outOfBand('POST', `/v1/${PROJECT}/instances`, { name: 'a', databaseVersion: 'POSTGRES_17' }, 'sqladmin');
+  cloud.declare(ensureNamed('sqladmin.instances.users', `${PROJECT}/instances/a/users/app`, {}));
+  const [refusal] = stepAt((await cloud.plan()).plan, 'it').diagnostics;
+  expect(refusal).toMatchObject({ code: 'MISSING_KEY', detail: expect.not.stringContaining('MySQL') });
+});
