@@ -164,6 +164,10 @@ export const GOOGLE = {
     "The resource can't work in this place",
     'Google has such a resource only in a region, or it needs a subnet, an address, a disk or a part of its load balancer in its own place. infra never changes a place by itself.',
   ),
+  UNSAFE_DEFAULT: warn(
+    'The step relies on a default that is not safe',
+    "An ingress rule has no source, or a bucket no `location`. A plan refuses such a write with `MISSING_KEY`, and leaves an existing resource as it is. `validate` and an offline plan can't tell which applies, so they warn.",
+  ),
   LOGS_NOT_ENABLED: warn(
     'The log settings do not turn logging on',
     'A firewall rule or subnet logs only with `logConfig.enable: true`. In Terraform, the `log_config` block alone turns logging on.',

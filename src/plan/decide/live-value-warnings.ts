@@ -8,6 +8,8 @@ import type { StepRun } from '../step-run.ts';
  * Drops each `DOUBTFUL_VALUE` warning, which says that the cloud may refuse an input, if the live resource shows that
  * the cloud has accepted that input. That is so if the step's resource exists, and either no field of it differs from
  * the step, or the warning is about a field that identifies it, or about one value that the update leaves as it is.
+ *
+ * An `UNSAFE_DEFAULT` warning stays only for a step whose change is unknown. Any other is refused, or writes no such value.
  */
 export function dropWarningsForLiveValues(
   diagnostics: readonly Diagnostic[],
@@ -15,6 +17,7 @@ export function dropWarningsForLiveValues(
 ): readonly Diagnostic[] {
   return diagnostics.filter((found) => {
     const run = steps.get(found.address ?? '');
+    if (found.code === 'UNSAFE_DEFAULT') return run?.change === 'unknown';
     if (found.code !== 'DOUBTFUL_VALUE' || run?.present !== true) return true;
     return Object.keys(run.diff).length > 0 && !isAboutIdentity(found, run) && !isAboutKeptValue(found, run);
   });

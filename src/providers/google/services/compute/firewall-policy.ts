@@ -4,6 +4,7 @@ import { inEachElement, protects } from '../../../kit/dangers.ts';
 import { withOmitted } from '../../generic/model/hooks.ts';
 import { inherit } from '../../generic/model/inherit.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
+import { warningOf } from '../../generic/model/unsafe-defaults.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { rulesOfOthers } from './overrides.ts';
 import { COMPUTE_LINKS } from './resource-users.ts';
@@ -52,6 +53,7 @@ function whyRuleOpens(next: JsonObject, live: JsonObject) {
 
 const policy = refine('compute.firewallPolicies', {
   example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
+  input: { check: warningOf((fields) => whyRuleOpens(fields, {})) },
   create: { refusal: (fields) => whyRuleOpens(fields, {}) },
   update: { refusal: whyRuleOpens },
   changes: { fixed: ['shortName', 'policyType'] },
@@ -90,6 +92,7 @@ const rule = refine('compute.firewallPolicies.rules', {
     match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
   },
   traits: { isElement: true },
+  input: { check: warningOf((fields) => whyWithoutSource([fields])) },
   create: { refusal: (fields) => whyWithoutSource([fields]) },
   update: { refusal: (next) => whyWithoutSource([next]) },
   naming: {

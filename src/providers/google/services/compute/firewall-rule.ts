@@ -13,6 +13,7 @@ import { gainedIn, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { type DangerRule, type DangerText, isInternet, protects, trafficText } from '../../../kit/dangers.ts';
 import { given, pinned } from '../../definition/field-facts.ts';
 import { refine, type Same } from '../../generic/model/kind-rules.ts';
+import { warningOf } from '../../generic/model/unsafe-defaults.ts';
 import { defaultNetworkOf } from './fields.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import {
@@ -44,6 +45,8 @@ const NEEDS_SOURCE = needsSource(
   'sourceRanges: [203.0.113.0/24]',
   `sourceRanges: [${EVERYWHERE}]`,
 );
+
+const whyCreateOpens = (rule: JsonObject) => (allowsIngress(rule) && hasNoSource(rule) ? NEEDS_SOURCE : null);
 
 /** Google writes the range of everybody into a rule that has no source. */
 const isOpenByDefault = (rule: JsonObject) => hasNoSource(rule) || jsonEquals(rule['sourceRanges'], [EVERYWHERE]);
@@ -124,8 +127,8 @@ export const refinement = refine('compute.firewalls', {
     allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
   },
   import: { reshape: withoutIdleLogs },
-  input: { check: warnIfLogsStayOff },
-  create: { refusal: (rule) => (allowsIngress(rule) && hasNoSource(rule) ? NEEDS_SOURCE : null) },
+  input: { check: (rule) => [...warningOf(whyCreateOpens)(rule), ...warnIfLogsStayOff(rule)] },
+  create: { refusal: whyCreateOpens },
   update: { refusal: whyUpdateOpens },
   changes: {
     knownInDepth: true,

@@ -16,6 +16,7 @@ import { NEVER, ZERO } from '../../definition/field-facts.ts';
 import { type Completion, type ForeseenRefusal, ignoreCase, refine } from '../../generic/model/kind-rules.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
+import { warningOf } from '../../generic/model/unsafe-defaults.ts';
 import { LISTS_ACL } from './acl.ts';
 import { withEmptying } from './bucket-emptying.ts';
 
@@ -65,6 +66,8 @@ const NEEDS_LOCATION: ForeseenRefusal = {
   hint: 'Write location: EU, location: US or a region in the input.',
 };
 
+const whyLocationIsNeeded = ({ location }: JsonObject) => (location ? null : NEEDS_LOCATION);
+
 export const refinement = refine('storage.buckets', {
   summary: '{storageClass}, {location}',
   shortForm: { placeField: 'location' },
@@ -75,10 +78,11 @@ export const refinement = refine('storage.buckets', {
     iamConfiguration: { uniformBucketLevelAccess: { enabled: true } },
   },
   naming: { context: { project: 'projectNumber' } },
+  input: { check: warningOf(whyLocationIsNeeded) },
   // A name that the project's list lacks may be another project's, so each new bucket is read before its create.
   create: {
     answersAsRead: true,
-    refusal: (fields, name) => whyLockIsRefused(fields, {}, name) ?? (fields['location'] ? null : NEEDS_LOCATION),
+    refusal: (fields, name) => whyLockIsRefused(fields, {}, name) ?? whyLocationIsNeeded(fields),
   },
   update: { refusal: whyLockIsRefused },
   changes: {

@@ -126,3 +126,32 @@ it('shows the wider access of a private rule whose targets are cleared by their 
   );
   expect(stdout).not.toContain('Roles gained');
 });
+
+const POLICY = `${PROJECT}/global/firewallPolicies/base`;
+const OPEN = { priority: 10, action: 'allow', match: { layer4Configs: [{ ipProtocol: 'tcp' }] } };
+
+it.each([
+  ['a rule', rule({ sourceRanges: [] }), 'has no source'],
+  ['a policy', google('it', 'compute.firewallPolicies.ensure', { name: POLICY, rules: [OPEN] }), 'has no source'],
+  [
+    "a policy's rule",
+    google('it', 'compute.firewallPolicies.rules.ensure', { policy: POLICY, ...OPEN }),
+    'has no source',
+  ],
+  [
+    'a bucket',
+    google('it', 'storage.buckets.ensure', { project: 'acme-shop', name: 'acme-files' }),
+    'needs "location"',
+  ],
+])('a run without the cloud warns that %s would be refused, and a live plan only refuses', async (_, step, words) => {
+  const cloud = await openProject();
+  cloud.declare([step]);
+  const warningsOf = async (line: string) =>
+    (await cloud.json(line, 'playbook.yaml')).diagnostics.filter(
+      ({ code }: { code: string }) => code === 'UNSAFE_DEFAULT',
+    );
+  const warned = [{ severity: 'warning', detail: expect.stringMatching(`${words}.* is refused`) }];
+  expect(await warningsOf('validate')).toMatchObject(warned);
+  expect(await warningsOf('plan --offline')).toMatchObject(warned);
+  expect(await warningsOf('plan')).toEqual([]);
+});
