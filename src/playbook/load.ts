@@ -3,6 +3,7 @@ import { hideOutputs } from '../core/secrets/secret-outputs.ts';
 import type { GuessTables } from '../core/steps/action-tables.ts';
 import { printAddress } from '../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
+import type { IgnoredFile } from '../core/steps/ignored-files.ts';
 import type { AllowedFolder } from '../core/steps/local-files.ts';
 import type { NeededStacks } from '../core/steps/needed-outputs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
@@ -10,7 +11,7 @@ import type { JsonObject } from '../core/values/value.ts';
 import { environmentOf, type StackLayout } from './config/environments.ts';
 import type { ProjectConfig } from './config/project.ts';
 import { entryOfStack } from './config/stacks.ts';
-import type { TrackedFiles } from './files/ignored-uploads.ts';
+import type { GitQuestions } from './files/ignored-uploads.ts';
 import {
   type DataFiles,
   type ParsedFile,
@@ -53,7 +54,7 @@ export interface LoadSettings {
   /** False for a command that uploads and prunes nothing, and so works without the folders of filesets. */
   readonly needsFilesets?: boolean;
   /** Set only if the run would upload the files of filesets. */
-  readonly trackedIn?: TrackedFiles | undefined;
+  readonly git?: GitQuestions | undefined;
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
   readonly envListing?: EnvListing;
@@ -181,7 +182,9 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   const { allowedFolders = [], executionId = null, isUntrusted = false, needsFilesets = true } = settings;
   const { parseCache = emptyParseCache() } = settings;
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
-  const access = { allowedFolders, isUntrusted, needsFilesets, trackedIn: settings.trackedIn };
+  const warnsOfIgnored = settings.isValidation === true || executionId !== null;
+  const ignored = new Map<string, IgnoredFile>();
+  const access = { allowedFolders, isUntrusted, needsFilesets, git: settings.git, warnsOfIgnored, ignored };
   const namesFiles = written.data !== null || written.files !== null;
   const read = namesFiles ? await (await import('./files/data-files.ts')).readData(written, file, access) : undefined;
   const used = written.steps.some(({ tool }) => tool.kind === 'module')
@@ -203,7 +206,7 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
     infra: infraVariable(written.defaults, settings),
     needs: needsVariable(settings),
   };
-  return { file, written, settings, variables, used, dataFiles: read?.files };
+  return { file, written, settings, variables, used, ignored, dataFiles: read?.files };
 }
 
 /** `infra.stack` is the stack of a step that sets none. It is undefined if there is none, and so is `infra.environment`. */
@@ -401,12 +404,12 @@ function emptyLoopsOf({ context }: OpenPlaybook): Pick<Playbook, 'emptyLoops'> {
   return emptyLoops.length === 0 ? {} : { emptyLoops };
 }
 
-function listedFilesOf({ variables, used, context }: OpenPlaybook): Pick<Playbook, 'listedFiles'> {
+function listedFilesOf({ variables, used, ignored, context }: OpenPlaybook): Pick<Playbook, 'listedFiles'> {
   const filesets = [variables.filesets ?? {}, ...(used?.filesets ?? [])].flatMap((all) => Object.values(all));
   if (filesets.length === 0) return {};
   const paths = new Set(filesets.flatMap((fileset) => Object.values(fileset)));
   const unlistedLoops = entriesOf(context).flatMap((entry) => (entry.isUnlisted ? entry.name : []));
-  return { listedFiles: { paths, unlistedLoops } };
+  return { listedFiles: { paths, ignored, unlistedLoops } };
 }
 
 /** A step that names its own stack is under that stack's guards too. */

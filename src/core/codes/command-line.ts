@@ -59,11 +59,11 @@ export const COMMAND_LINE = {
   UPLOADS_IGNORED_FILE: entry(
     'usage',
     'A fileset would upload a file that git ignores',
-    "A `.gitignore` of the repository, or the folder's `.gcloudignore`, names some of the fileset's files. Such a file is often a key, so the fileset must say whether to upload it. A folder that is ignored as a whole, such as a build's `dist`, needs no such key.",
+    "A `.gitignore`, git's excludes or the folder's `.gcloudignore` name a file that the step would upload. Such a file is often a key, so the fileset must say whether to upload it. A folder that is ignored as a whole, such as a build's `dist`, needs no such key.",
   ),
   IGNORED_FILES: warn(
     'A fileset may take files that an ignore file names',
-    "The fileset's `ignore_file` does not exist, and it has `missing_ignore_file: warn`. Or its folder has a `.gcloudignore` that infra can't read.",
+    "The fileset has a file that git ignores, and this run does not upload it: the cloud has it already, or the run can't tell. Or its `ignore_file` does not exist, and it has `missing_ignore_file: warn`. Or its folder has a `.gcloudignore` that infra can't read.",
   ),
   PATTERN_UNSUPPORTED: warn(
     'A pattern has syntax that infra does not support',

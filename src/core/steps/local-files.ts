@@ -1,6 +1,7 @@
 // The caller's files that steps send, and the folders that they may come from.
 
 import type { ByteParts } from '../values/bytes.ts';
+import type { IgnoredFile } from './ignored-files.ts';
 
 /** A folder outside its own in which a playbook may read files. */
 export interface AllowedFolder {
@@ -28,6 +29,8 @@ export interface InputFile {
   readonly fullPaths: readonly string[];
   /** For an archive: the names of its files. */
   readonly packedNames?: readonly string[];
+  /** Those of its files that git ignores. Unset if there is none. */
+  readonly ignored?: readonly IgnoredFile[];
   /** The bytes that have these checksums. Null if the file has changed since. */
   read(): Promise<ByteParts | null>;
 }
@@ -39,6 +42,8 @@ export type FileInput = 'file' | 'archive';
 export interface ListedFiles {
   /** Every value of a fileset. Such a path starts at the playbook's folder, whichever module's step has it. */
   readonly paths: ReadonlySet<string>;
+  /** By their absolute paths. */
+  readonly ignored: ReadonlyMap<string, IgnoredFile>;
   /** If the run does without the folder of a fileset: the names of the steps whose loops are empty. */
   readonly unlistedLoops: readonly string[];
 }

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { constants, existsSync } from 'node:fs';
 import { access, realpath } from 'node:fs/promises';
-import { delimiter, dirname, isAbsolute, join, sep } from 'node:path';
+import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 
 export const GIT_TIMEOUT_MS = 10_000;
 const MOST_OUTPUT_BYTES = 64 * 1024 * 1024;
@@ -26,6 +26,20 @@ export async function askGit(cwd: string, args: readonly string[], signal: Abort
   return new Promise((done) => {
     execFile(git, argv, options, (error, output) => done({ output, isWhole: error === null }));
   });
+}
+
+/** The user's excludes and the repository's, which git reads beside each .gitignore. Empty without a repository or git. */
+export async function excludeFilesOf(repository: string): Promise<readonly string[]> {
+  const signal = AbortSignal.timeout(GIT_TIMEOUT_MS);
+  const [configured, own] = await Promise.all([
+    askGit(repository, ['config', '--path', '--get', 'core.excludesFile'], signal),
+    askGit(repository, ['rev-parse', '--git-path', 'info/exclude'], signal),
+  ]);
+  if (!own.isWhole) return [];
+  const { HOME, XDG_CONFIG_HOME } = process.env;
+  const settings = XDG_CONFIG_HOME || (HOME && join(HOME, '.config'));
+  const ofUser = configured.isWhole ? configured.output.trimEnd() : settings && join(settings, 'git', 'ignore');
+  return [ofUser, own.output.trimEnd()].flatMap((path) => (path ? resolve(repository, path) : []));
 }
 
 export function repositoryOf(start: string): string | null {

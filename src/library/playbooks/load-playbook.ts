@@ -2,7 +2,7 @@ import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
-import { askGit, GIT_TIMEOUT_MS } from '../../eventlog/file/git.ts';
+import { askGit, excludeFilesOf, GIT_TIMEOUT_MS } from '../../eventlog/file/git.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
 import { mentions, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
@@ -74,7 +74,7 @@ async function loadWithNeeds(
     allowedFolders: allowedFoldersOf(call, config),
     // A destroy prunes what the stack's other playbooks don't declare.
     needsFilesets: NEEDS_FILESETS.includes(command) || (command === 'destroy' && isBystander === true),
-    trackedIn: UPLOADS.includes(command) && !isBystander ? trackedIn : undefined,
+    git: UPLOADS.includes(command) && !isBystander ? { trackedIn, excludeFilesOf } : undefined,
     env: config.env,
     envListing: config.envListing,
     needsSecrets: NEEDS_SECRETS.includes(command) && !call.mayLackSecrets,

@@ -19,6 +19,7 @@ import { forbiddenWrite } from '../policies.ts';
 import { checkGuardOffline } from '../prepare/prepare.ts';
 import { whyNotExclusive } from '../stack-isolation.ts';
 import { type AnyCheck, asWarnings, check } from './check-type.ts';
+import { whySendsIgnoredFiles } from './ignored-uploads.ts';
 import { judgeCreate, judgeDelete, judgeUpdate, liveOutsideGuard, whyHidesFailure } from './live-checks.ts';
 import { whyOfOtherStack } from './other-owners.ts';
 import { whyNotReplaced } from './replacement.ts';
@@ -57,6 +58,7 @@ export const CHECKS: Readonly<Record<string, AnyCheck>> = {
   update: check({ on: ['update'], stage: 'read', judge: judgeUpdate }),
   delete: check({ on: ['delete'], stage: 'read', judge: judgeDelete }),
   ownExecution: check({ on: ['update'], stage: 'read', judge: whyHidesFailure }),
+  ignoredFiles: check({ on: ['create', 'update'], waived: BY_THE_PLAN, judge: whySendsIgnoredFiles }),
   replacement: check({
     on: ['replace'],
     waived: { ...BY_THE_PLAN, exec: 'It never replaces a resource.' },

@@ -4,6 +4,7 @@
 import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
 import { type Hint, sentence } from '../../core/command-hints.ts';
 import { type Code, diagnosticsOf, shortList } from '../../core/diagnostics.ts';
+import { type IgnoredFile, ignoredFilesText } from '../../core/steps/ignored-files.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import type { Filesets } from '../render/filesets-variable.ts';
 import { FILESET, type FilesetSpec } from '../syntax/value-types.ts';
@@ -14,7 +15,7 @@ import { nodeAt } from '../yaml/tree.ts';
 import { confinement, realPathOf, refuseHidden } from './allowed-paths.ts';
 import { Walk } from './fileset-walk.ts';
 import { CREATE_IT, type FilesetFolder, hasIgnoreFile, type Ignores, readIgnoreFile } from './ignore-files.ts';
-import { ignoredUploads, type TrackedFiles } from './ignored-uploads.ts';
+import { type GitQuestions, ignoredUploads } from './ignored-uploads.ts';
 import { isMisread, matchesInShell } from './path-patterns.ts';
 import { exists } from './read-recorder.ts';
 
@@ -23,8 +24,12 @@ export interface FilesetAccess {
   readonly isUntrusted: boolean;
   /** False for a command that uploads and prunes nothing, and so works without the folders. */
   readonly needsFilesets: boolean;
-  /** Set only if the run would upload the files, and so refuses those that git ignores. */
-  readonly trackedIn?: TrackedFiles | undefined;
+  /** Set only if the run may upload the files, and so looks for those that git ignores. */
+  readonly git?: GitQuestions | undefined;
+  /** Receives those files, by their absolute paths. A plan judges the steps that have them. */
+  readonly ignored: Map<string, IgnoredFile>;
+  /** For `validate` and `exec`, where a step may never be planned: the listing itself warns of them. */
+  readonly warnsOfIgnored: boolean;
 }
 
 interface Owner {
@@ -65,7 +70,8 @@ export async function listFilesets(
     const report: Listing['report'] = (code, key, detail, hint) => {
       if (access.needsFilesets) findings.add(code, sentence`${what}: ${detail}`, nodeAt(node, [key]), { hint });
     };
-    const keys = await keysOf({ ...access, spec, home, folder: spec.folder, check, report });
+    const fullPathOf = (key: string) => resolve(dirname(owner.playbook.fullPath), pathOf(spec.folder, key));
+    const keys = await keysOf({ ...access, spec, home, folder: spec.folder, check, report, fullPathOf });
     filesets.set(name, Object.fromEntries(keys.map((key) => [key, pathOf(spec.folder, key)])));
   }
   return Object.fromEntries(filesets);
@@ -73,6 +79,7 @@ export async function listFilesets(
 
 interface Listing extends FilesetFolder, FilesetAccess {
   readonly spec: FilesetSpec;
+  readonly fullPathOf: (key: string) => string;
   readonly report: (code: Code, key: keyof FilesetSpec, detail: Hint, hint: Hint | null) => void;
 }
 
@@ -85,7 +92,7 @@ async function keysOf(listing: Listing): Promise<readonly string[]> {
     const walk = new Walk(spec, listing, ignores);
     const keys = walk.keys();
     checkPatterns(walk.names, keys, listing);
-    if (ignores === null && !isUntrusted) await refuseIgnoredFiles(keys, listing);
+    if (ignores === null && !isUntrusted) await noteIgnoredFiles(keys, listing);
     return keys;
   } catch (error) {
     for (const problem of diagnosticsOf(error)) report('FILESET_UNREADABLE', 'folder', problem.detail, problem.hint);
@@ -126,12 +133,15 @@ function checkPatterns(
     }
 }
 
-async function refuseIgnoredFiles(keys: readonly string[], listing: Listing): Promise<void> {
-  const { trackedIn, report } = listing;
-  if (trackedIn === undefined) return;
+async function noteIgnoredFiles(keys: readonly string[], listing: Listing): Promise<void> {
+  const { git, report } = listing;
+  if (git === undefined) return;
   const ofGcloud = await unnamedIgnores('.gcloudignore', listing);
-  const found = await ignoredUploads({ ...listing, keys, trackedIn, ofGcloud });
-  if (found !== null) report('UPLOADS_IGNORED_FILE', 'folder', found.detail, found.hint);
+  const found = await ignoredUploads({ ...listing, keys, git, ofGcloud });
+  for (const [key, file] of found) listing.ignored.set(listing.fullPathOf(key), file);
+  const files = [...found.values()];
+  if (listing.warnsOfIgnored && files[0])
+    report('IGNORED_FILES', 'folder', ignoredFilesText(files, 'unknown'), files[0].hint);
 }
 
 /** The playbook has not asked for this file, so a broken one only warns. */

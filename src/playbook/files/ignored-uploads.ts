@@ -1,22 +1,34 @@
 // Finds the files that a fileset would upload although git ignores them. Such a file is often a key.
 
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { DiagnosticError, shortList } from '../../core/diagnostics.ts';
+import { DiagnosticError } from '../../core/diagnostics.ts';
+import type { IgnoredFile } from '../../core/steps/ignored-files.ts';
 import type { FilesetSpec } from '../syntax/value-types.ts';
 import { realPathOf } from './allowed-paths.ts';
 import { isInside } from './globs.ts';
 import { type FilesetFolder, type Ignores, readGitRules, readIgnoreFile } from './ignore-files.ts';
 import { after, including, matchesFile, segmentsOf } from './path-patterns.ts';
-import { exists } from './read-recorder.ts';
+import { exists, readRecorder } from './read-recorder.ts';
 
-/** The files in a folder that git tracks, by their paths inside it. */
-export type TrackedFiles = (folder: string) => Promise<ReadonlySet<string>>;
+/** Both answers are empty outside a repository, and without git. */
+export interface GitQuestions {
+  /** The files in a folder that git tracks, by their paths inside it. */
+  trackedIn(folder: string): Promise<ReadonlySet<string>>;
+  /** The absolute paths of the user's excludes and of the repository's, in that order. They need not exist. */
+  excludeFilesOf(repository: string): Promise<readonly string[]>;
+}
+
+/** The rules of an ignore file, whose paths start at `folder`. */
+interface RulesAt {
+  readonly folder: string;
+  readonly rules: Awaited<ReturnType<typeof readGitRules>>;
+}
 
 export interface Upload extends FilesetFolder {
   readonly spec: FilesetSpec;
   /** The paths of the fileset's files inside its folder. */
   readonly keys: readonly string[];
-  readonly trackedIn: TrackedFiles;
+  readonly git: GitQuestions;
   /** The rules of the folder's .gcloudignore, if it has one. */
   readonly ofGcloud: Ignores | null;
 }
@@ -24,34 +36,33 @@ export interface Upload extends FilesetFolder {
 /** A hint lists at most this many paths. */
 const MOST_PATTERNS = 10;
 
-/** The words of the refusal, or null if the fileset means each of its files. Throws DiagnosticError. */
-export async function ignoredUploads(upload: Upload): Promise<{ detail: string; hint: string } | null> {
-  const { keys, spec, ofGcloud } = upload;
-  const root = realPathOf(resolve(upload.home, upload.folder));
-  const [outer, inner] = [foldersAbove(root, upload.home), foldersOf(keys).map((folder) => join(root, folder))];
-  const ofGit = async (folders: readonly string[]) => keys.filter(await gitIgnores(root, folders));
-  const isWhole = (some: readonly string[]) => some.length === keys.length;
-  // A build's output is ignored as a whole. Then only the ignore files inside it can single out a file.
-  const byAll = await ofGit([...outer, ...inner]);
-  const byInner = isWhole(byAll) ? await ofGit(inner) : byAll;
-  const byGit = new Set(isWhole(byInner) ? [] : byInner);
-  const ignored = new Set(keys.filter((key) => byGit.has(key) || ofGcloud?.(key)));
-  const mixedFolders = new Set(foldersOf(keys.filter((key) => !ignored.has(key))));
-  const topOf = (key: string) => [...foldersOf([key]).slice(1), key].find((path) => !mixedFolders.has(path)) ?? key;
-  const unnamed = [...ignored].filter((key) => !spec.include?.some((glob) => names(glob, key, topOf(key))));
-  if (unnamed.length === 0) return null;
-  // A pattern does not apply to a file that was added with --force.
-  const tracked = await upload.trackedIn(root);
-  const refused = unnamed.filter((key) => !tracked.has(key) || ofGcloud?.(key));
-  if (refused.length === 0) return null;
+/** A name that only a rule for a folder, or for everything in it, matches. */
+const ANY_FILE = '\0';
 
-  const tops = [...new Set(refused.map(topOf))];
+/** By their keys, the ignored files that the fileset does not name. Throws DiagnosticError. */
+export async function ignoredUploads(upload: Upload): Promise<ReadonlyMap<string, IgnoredFile>> {
+  const { keys, spec, ofGcloud, git } = upload;
+  const root = realPathOf(resolve(upload.home, upload.folder));
+  const outer = foldersAbove(root, upload.home);
+  const inner = await gitignoresIn(foldersOf(keys).map((folder) => join(root, folder)));
+  const all = [...(await excludesOf(outer[0] ?? root, git)), ...(await gitignoresIn(outer)), ...inner];
+  // A build's output is ignored as a whole. Then only the ignore files inside it can single out a file.
+  const ofGit = [all, inner].map((files) => gitIgnores(root, files)).find((ignores) => !keys.every(ignores));
+  const isIgnored = (key: string) => Boolean(ofGit?.(key) || ofGcloud?.(key));
+  const ignored = new Set(keys.filter(isIgnored));
+  const mixedFolders = new Set(foldersOf(keys.filter((key) => !ignored.has(key))));
+  const isIgnoredFolder = (path: string) => !mixedFolders.has(path) && isIgnored(`${path}/${ANY_FILE}`);
+  const topOf = (key: string) => foldersOf([key]).slice(1).find(isIgnoredFolder) ?? key;
+  const unnamed = [...ignored].filter((key) => !spec.include?.some((glob) => names(glob, key, topOf(key))));
+  if (unnamed.length === 0) return new Map();
+  // A pattern does not apply to a file that was added with --force.
+  const tracked = await git.trackedIn(root);
+  const refused = unnamed.filter((key) => !tracked.has(key) || ofGcloud?.(key));
+  if (refused.length === 0) return new Map();
+
   const files = ['.gcloudignore', ...[root, ...outer.toReversed()].map((one) => pathFrom(root, one, '.gitignore'))];
-  const who = refused.every((key) => byGit.has(key)) ? 'git' : '.gcloudignore';
-  return {
-    detail: `${shortList(tops)} would be uploaded, but ${who} ignores ${tops.length === 1 ? 'it' : 'them'}.`,
-    hint: waysOut(spec, tops, await fileThatIgnores(refused, files, upload)),
-  };
+  const hint = waysOut(spec, [...new Set(refused.map(topOf))], await fileThatIgnores(refused, files, upload));
+  return new Map(refused.map((key) => [key, { name: topOf(key), by: ofGit?.(key) ? 'git' : '.gcloudignore', hint }]));
 }
 
 /** From the top of the repository down. Without a repository, the playbook's folder is the top. */
@@ -74,11 +85,27 @@ function pathFrom(start: string, ...parts: readonly string[]): string {
   return relative(start, join(...parts)).replaceAll(sep, '/');
 }
 
-/** As in git, the innermost file that has a rule for a path decides, and no rule takes a file out of an ignored folder. */
-async function gitIgnores(root: string, folders: readonly string[]): Promise<Ignores> {
+function gitignoresIn(folders: readonly string[]): Promise<readonly RulesAt[]> {
   const found = folders.filter((folder) => exists(join(folder, '.gitignore')));
-  const read = async (folder: string) => ({ folder, rules: await readGitRules(join(folder, '.gitignore')) });
-  const innermostFirst = await Promise.all(found.toReversed().map(read));
+  return Promise.all(found.map(async (folder) => ({ folder, rules: await readGitRules(join(folder, '.gitignore')) })));
+}
+
+/** Like git, it does without a file that it can't read. */
+async function excludesOf(folder: string, git: GitQuestions): Promise<readonly RulesAt[]> {
+  // No commit has these files, so they make no difference between two checkouts.
+  const read = (path: string) => readRecorder.exit(() => readGitRules(path).catch(nullIfUnreadable));
+  const found = await Promise.all((await git.excludeFilesOf(folder)).map(read));
+  return found.flatMap((rules) => (rules === null ? [] : { folder, rules }));
+}
+
+function nullIfUnreadable(error: unknown): null {
+  if (error instanceof DiagnosticError) return null;
+  throw error;
+}
+
+/** As in git, the innermost file that has a rule for a path decides, and no rule takes a file out of an ignored folder. */
+function gitIgnores(root: string, found: readonly RulesAt[]): Ignores {
+  const innermostFirst = found.toReversed();
   const isIgnored = (path: string, ending: string) => {
     for (const { folder, rules } of innermostFirst.filter(({ folder }) => isInside(path, folder))) {
       const { ignored, unignored } = rules.test(pathFrom(folder, path) + ending);
@@ -102,9 +129,7 @@ function names(glob: string, key: string, top: string): boolean {
 async function fileThatIgnores(refused: readonly string[], files: readonly string[], upload: Upload) {
   const unwanted = new Set(refused);
   for (const file of files) {
-    const ignores = await readIgnoreFile(file, upload).catch((error: unknown) =>
-      error instanceof DiagnosticError ? null : Promise.reject(error),
-    );
+    const ignores = await readIgnoreFile(file, upload).catch(nullIfUnreadable);
     if (ignores !== null && upload.keys.every((key) => ignores(key) === unwanted.has(key))) return file;
   }
   return null;

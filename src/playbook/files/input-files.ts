@@ -4,6 +4,7 @@
 import { dirname } from 'node:path';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
+import type { InputFile } from '../../core/steps/local-files.ts';
 import { isPartOf, type Playbook, type Step } from '../../core/steps/step.ts';
 import { isKnown, isMap, textAt } from '../../core/values/value.ts';
 import type { FileAccess, FileRequest } from './input-reader.ts';
@@ -62,7 +63,12 @@ export async function addInputFiles(playbook: Playbook, run: RunFiles): Promise<
   const { readInputFiles } = await import('./input-reader.ts');
   const files = await readInputFiles(requests, run);
   // The steps are this load's own, and a copy of each would double their memory.
-  for (const [step, file] of files) Object.assign(step, { file });
+  for (const [step, file] of files) Object.assign(step, { file: withIgnored(file, partOf(playbook, step)) });
+}
+
+function withIgnored(file: InputFile, { listedFiles }: Playbook): InputFile {
+  const ignored = file.fullPaths.flatMap((path) => listedFiles?.ignored.get(path) ?? []);
+  return ignored.length === 0 ? file : { ...file, ignored };
 }
 
 /** A copy of the playbook whose steps have their files. The playbook itself if it names none, or one can't be used. */

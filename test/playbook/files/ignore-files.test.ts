@@ -72,7 +72,7 @@ describe('an ignore file', () => {
     const mistyped = await listWith('.gitingore');
     expect(Object.keys(mistyped.files)).toEqual(NAMES);
     expect(mistyped.errors).toEqual([
-      expect.stringMatching(/^UPLOADS_IGNORED_FILE .*key.json would be uploaded/),
+      expect.stringMatching(/^IGNORED_FILES .*git ignores key.json/),
       expect.stringMatching(/^IGNORED_FILES .*gitingore does not exist/),
     ]);
   });

@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { yamlText } from '../../support/cloud/playbooks.ts';
+import { google, yamlText } from '../../support/cloud/playbooks.ts';
+import { openProject, PROJECT } from '../../support/cloud/resources.ts';
 import { runInfra } from '../../support/program/cli-host.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -32,9 +33,11 @@ function openSite(files: Files, { isRepository = true } = {}) {
     };
     writeFileSync(join(cwd, 'p.yaml'), yamlText(playbook));
     const { code, stdout } = await runInfra([...line.split(' '), '--format', 'json'], { cwd });
-    const { steps = [], diagnostics = [] } = JSON.parse(stdout);
+    const { steps: stepsOrCount, diagnostics = [] } = JSON.parse(stdout);
+    const steps = Array.isArray(stepsOrCount) ? stepsOrCount : [];
     const taken = steps.map(({ address }: { address: string }) => address.slice('page['.length, -1));
-    return { code, taken, refusal: diagnostics.find(({ code }: { code: string }) => code === 'UPLOADS_IGNORED_FILE') };
+    const all = [...diagnostics, ...steps.flatMap((step: { diagnostics?: object[] }) => step.diagnostics ?? [])];
+    return { code, taken, warning: all.find(({ code }) => code === 'IGNORED_FILES') };
   };
   return { cwd, run };
 }
@@ -56,11 +59,12 @@ test.each<[string, Files, string]>([
   ],
   ['of gcloud', { 'site/.gcloudignore': 'key.json' }, 'ignore_file: .gcloudignore'],
   ['inside an ignored folder', { '.gitignore': 'site', 'site/.gitignore': 'key.json' }, 'ignore_file: .gitignore'],
-])('an ignore file %s refuses the fileset, and both lines of the hint work', async (_, files, advised) => {
+  ['of the repository alone', { '../.git/info/exclude': '/infra/site/lib/key.json' }, 'exclude: ["lib/key.json"]'],
+])('an offline plan warns of an ignore file %s, and both lines of the hint work', async (_, files, advised) => {
   const { run } = openSite(files);
-  const { code, refusal } = await run();
-  expect([code, refusal?.detail]).toEqual([3, expect.stringContaining('lib/key.json would be uploaded')]);
-  const [, leaving = '', taking = ''] = /write (.*) in the fileset; .* write (.*)/.exec(refusal.hint) ?? [];
+  const { code, warning } = await run();
+  expect([code, warning?.detail]).toEqual([0, expect.stringMatching(/ignores lib.key.json.*is refused/)]);
+  const [, leaving = '', taking = ''] = /write (.*) in the fileset; .* write (.*)/.exec(warning.hint) ?? [];
   expect(leaving).toBe(advised);
   expect(await run(parse(leaving))).toEqual({ code: 0, taken: PUBLIC });
   expect(await run(parse(taking))).toEqual({ code: 0, taken: ALL });
@@ -68,7 +72,7 @@ test.each<[string, Files, string]>([
 
 test('the hint names no ignore file that would let another ignored file through', async () => {
   const { run } = openSite({ 'site/.gitignore': 'key.json', '../.gitignore': 'secrets/', 'site/secrets/a.pem': '' });
-  expect((await run({ exclude: ['*.map'] })).refusal.hint).toContain('exclude: ["*.map", "lib/key.json", "secrets"]');
+  expect((await run({ exclude: ['*.map'] })).warning.hint).toContain('exclude: ["*.map", "lib/key.json", "secrets"]');
 });
 
 test.each<Files>([
@@ -82,16 +86,16 @@ test.each<Files>([
 });
 
 test.each([
-  ['key.json', ['**'], 3],
-  ['key.json', ['**/*.js', '**/*.json'], 3],
-  ['key.json', ['lib'], 3],
-  ['key.json', ['**', 'key.json'], 3],
-  ['key.json', ['**', '**/key.json'], 0],
-  ['lib/', ['index.html', 'lib/**'], 0],
-  ['lib/*', ['**', 'lib'], 0],
-  ['lib/', ['**'], 3],
-])('if git ignores %s, include: %j exits %i', async (rule, include, code) => {
-  expect((await openSite({ 'site/.gitignore': rule }).run({ include })).code).toBe(code);
+  ['key.json', ['**'], true],
+  ['key.json', ['**/*.js', '**/*.json'], true],
+  ['key.json', ['lib'], true],
+  ['key.json', ['**', 'key.json'], true],
+  ['key.json', ['**', '**/key.json'], false],
+  ['lib/', ['index.html', 'lib/**'], false],
+  ['lib/*', ['**', 'lib'], false],
+  ['lib/', ['**'], true],
+])('if git ignores %s, include: %j warns: %s', async (rule, include, warns) => {
+  expect((await openSite({ 'site/.gitignore': rule }).run({ include })).warning !== undefined).toBe(warns);
 });
 
 test('git does not ignore a file that it tracks', async () => {
@@ -101,11 +105,100 @@ test('git does not ignore a file that it tracks', async () => {
 });
 
 test("without a repository, no ignore file above the playbook's folder counts", async () => {
-  const exitWith = async (path: string) => (await openSite({ [path]: 'key.json' }, { isRepository: false }).run()).code;
-  expect([await exitWith('.gitignore'), await exitWith('../.gitignore')]).toEqual([3, 0]);
+  const warningWith = async (path: string) =>
+    (await openSite({ [path]: 'key.json' }, { isRepository: false }).run()).warning?.code;
+  expect([await warningWith('.gitignore'), await warningWith('../.gitignore')]).toEqual(['IGNORED_FILES', undefined]);
 });
 
-test('validate refuses too, and a command that uploads nothing does not', async () => {
+test('validate warns too, and a command that uploads nothing does not', async () => {
   const { run } = openSite({ '.gitignore': 'key.json' });
-  expect([(await run({}, 'validate p.yaml')).code, (await run({}, 'graph p.yaml')).code]).toEqual([3, 0]);
+  expect(await run({}, 'validate p.yaml')).toMatchObject({
+    code: 0,
+    warning: { detail: expect.stringContaining('lib/key.json') },
+  });
+  expect(await run({}, 'graph p.yaml')).toEqual({ code: 0, taken: expect.anything() });
+});
+
+test("the user's own excludes count, and a .gitignore overrules them", async () => {
+  const { cwd, run } = openSite({ 'config/git/ignore': '*.js*', other: 'index.html', 'site/.gitignore': '!app.js' });
+  vi.stubEnv('XDG_CONFIG_HOME', join(cwd, 'config'));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const hintWith = async (file: string) => {
+    execFileSync('git', ['config', 'core.excludesFile', file], { cwd });
+    return (await run()).warning?.hint;
+  };
+  expect((await run()).warning?.hint).toContain('exclude: ["lib/key.json"]');
+  expect(await hintWith(join(cwd, 'other'))).toContain('exclude: ["index.html"]');
+  await hintWith(cwd);
+  expect(await run()).toEqual({ code: 0, taken: ALL });
+});
+
+test('a key that is alone in its folder is named, and naming the folder does not take it', async () => {
+  const { run } = openSite({ 'site/sub/.gitignore': '*.pem', 'site/sub/key.pem': '' });
+  expect((await run()).warning).toMatchObject({
+    detail: expect.stringContaining('sub/key.pem'),
+    hint: expect.stringContaining('include: ["**", "sub/key.pem"]'),
+  });
+  expect((await run({ include: ['**', 'sub'] })).warning).toBeDefined();
+});
+
+const OBJECTS = 'storage.buckets.objects.ensure';
+
+test.each([
+  [
+    'an object',
+    google(
+      'f',
+      OBJECTS,
+      { bucket: 'acme-site', name: '{{ iter.item.key }}', file: '{{ iter.item.value }}' },
+      {},
+      { loop: { in: '{{ filesets.site }}', iterator: 'item' } },
+    ),
+  ],
+  ['an archive', google('f', OBJECTS, { bucket: 'acme-site', name: 'a.zip', archive: '{{ filesets.site }}' })],
+])('an ignored file in %s is refused only if the run would send it', async (_, upload) => {
+  const cloud = await openProject();
+  const declare = (fileset: object, defaults = {}) => {
+    cloud.declare(
+      [
+        google('bk', 'storage.buckets.ensure', { project: PROJECT.split('/')[1], name: 'acme-site', location: 'EU' }),
+        upload,
+      ],
+      defaults,
+    );
+    const filesets = { site: { folder: 'site', ...fileset } };
+    cloud.writeText('playbook.yaml', yamlText({ ...parse(cloud.readText('playbook.yaml')), filesets }));
+  };
+  const planned = async (...flags: string[]) => {
+    const { code, plan } = await cloud.plan(...flags);
+    const found = [...plan.diagnostics, ...plan.steps.flatMap(({ diagnostics }) => diagnostics)];
+    return [
+      code,
+      ...found
+        .filter(({ code }) => code.includes('IGNORED'))
+        .map(({ code, detail, hint }) => `${code} ${detail} ${hint}`),
+    ];
+  };
+  const refused = [3, expect.stringMatching(/^UPLOADS_IGNORED_FILE .*key.json would be uploaded.*ignore_file/)];
+  cloud.writeText('site/index.html', 'a');
+  cloud.writeText('site/key.json', 'a');
+  cloud.writeText('site/.gitignore', 'key.json');
+  declare({});
+  expect(await planned()).toEqual(refused);
+  expect(await planned('--target', 'bk')).toEqual([0]);
+  expect((await cloud.run(['exec', 'playbook.yaml'])).stderr).toContain('git ignores key.json');
+  declare({}, { dry_run: false });
+  expect((await cloud.run(['exec', 'playbook.yaml'])).stdout).toContain('key.json would be uploaded');
+  expect(cloud.writes.join()).not.toMatch(/key\.json|a\.zip/);
+
+  declare({ include: ['**', 'key.json'] });
+  await cloud.applied();
+  declare({});
+  expect(await planned()).toEqual([
+    0,
+    expect.stringMatching(/^IGNORED_FILES .*key.json is already in the cloud.*rotate/),
+  ]);
+  await cloud.applied();
+  cloud.writeText('site/key.json', 'b');
+  expect(await planned()).toEqual(refused);
 });

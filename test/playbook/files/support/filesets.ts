@@ -36,7 +36,9 @@ export async function listed(root: string, site: object, access: Partial<Fileset
     allowedFolders: [],
     isUntrusted: false,
     needsFilesets: true,
-    trackedIn: async () => new Set<string>(),
+    git: { trackedIn: async () => new Set<string>(), excludeFilesOf: async () => [] },
+    ignored: new Map(),
+    warnsOfIgnored: true,
     ...access,
   };
   const files = (written && (await listFilesets(written, { playbook, findings }, settings)))?.['site'] ?? {};
