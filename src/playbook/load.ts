@@ -3,8 +3,7 @@ import { hideOutputs } from '../core/secrets/secret-outputs.ts';
 import type { GuessTables } from '../core/steps/action-tables.ts';
 import { printAddress } from '../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
-import type { IgnoredFile } from '../core/steps/ignored-files.ts';
-import type { AllowedFolder } from '../core/steps/local-files.ts';
+import type { AllowedFolder, IgnoredFile } from '../core/steps/local-files.ts';
 import type { NeededStacks } from '../core/steps/needed-outputs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
@@ -182,9 +181,8 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   const { allowedFolders = [], executionId = null, isUntrusted = false, needsFilesets = true } = settings;
   const { parseCache = emptyParseCache() } = settings;
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
-  const warnsOfIgnored = settings.isValidation === true || executionId !== null;
   const ignored = new Map<string, IgnoredFile>();
-  const access = { allowedFolders, isUntrusted, needsFilesets, git: settings.git, warnsOfIgnored, ignored };
+  const access = { allowedFolders, isUntrusted, needsFilesets, git: settings.git, ignored };
   const namesFiles = written.data !== null || written.files !== null;
   const read = namesFiles ? await (await import('./files/data-files.ts')).readData(written, file, access) : undefined;
   const used = written.steps.some(({ tool }) => tool.kind === 'module')

@@ -23,6 +23,7 @@ import type { Step } from '../core/steps/step.ts';
 import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
 import type { Ownership } from '../ownership/identity/resource-index.ts';
+import { ignoredFileWarnings } from '../plan/checks/ignored-uploads.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
 import { planStep } from '../plan/decide/plan-step.ts';
@@ -113,6 +114,9 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
   const diagnostics = [
     ...dropWarningsForLiveValues(exec.prepared.diagnostics, exec.steps),
     ...runs.flatMap(diagnosticsOfLine),
+    ...runs
+      .filter(({ item }) => isPreview(item) || onlyLooks(item))
+      .flatMap((run) => ignoredFileWarnings(run).map((one) => run.locate(one))),
     // A step that writes is checked when `apply/walk-graph.ts` runs it.
     ...runs
       .filter((run) => run.endedAs('held'))

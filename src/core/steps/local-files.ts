@@ -1,7 +1,6 @@
 // The caller's files that steps send, and the folders that they may come from.
 
 import type { ByteParts } from '../values/bytes.ts';
-import type { IgnoredFile } from './ignored-files.ts';
 
 /** A folder outside its own in which a playbook may read files. */
 export interface AllowedFolder {
@@ -33,6 +32,15 @@ export interface InputFile {
   readonly ignored?: readonly IgnoredFile[];
   /** The bytes that have these checksums. Null if the file has changed since. */
   read(): Promise<ByteParts | null>;
+}
+
+/** A file of a fileset that git ignores, and that the fileset does not name. Such a file is often a key. */
+export interface IgnoredFile {
+  /** Its path inside the fileset's folder, or that of the ignored folder which holds it. */
+  readonly name: string;
+  readonly by: 'git' | '.gcloudignore';
+  /** The lines that leave out, and that take, all such files of its fileset. */
+  readonly hint: string;
 }
 
 /** An input that names local files: `file` has one path, and `archive` a map of them. */

@@ -4,8 +4,7 @@
 import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
 import { type Hint, sentence } from '../../core/command-hints.ts';
 import { type Code, diagnosticsOf, shortList } from '../../core/diagnostics.ts';
-import { type IgnoredFile, ignoredFilesText } from '../../core/steps/ignored-files.ts';
-import type { AllowedFolder } from '../../core/steps/local-files.ts';
+import type { AllowedFolder, IgnoredFile } from '../../core/steps/local-files.ts';
 import type { Filesets } from '../render/filesets-variable.ts';
 import { FILESET, type FilesetSpec } from '../syntax/value-types.ts';
 import type { WrittenPlaybook } from '../syntax/workflow.ts';
@@ -28,8 +27,6 @@ export interface FilesetAccess {
   readonly git?: GitQuestions | undefined;
   /** Receives those files, by their absolute paths. A plan judges the steps that have them. */
   readonly ignored: Map<string, IgnoredFile>;
-  /** For `validate` and `exec`, where a step may never be planned: the listing itself warns of them. */
-  readonly warnsOfIgnored: boolean;
 }
 
 interface Owner {
@@ -134,14 +131,11 @@ function checkPatterns(
 }
 
 async function noteIgnoredFiles(keys: readonly string[], listing: Listing): Promise<void> {
-  const { git, report } = listing;
+  const { git } = listing;
   if (git === undefined) return;
   const ofGcloud = await unnamedIgnores('.gcloudignore', listing);
   const found = await ignoredUploads({ ...listing, keys, git, ofGcloud });
   for (const [key, file] of found) listing.ignored.set(listing.fullPathOf(key), file);
-  const files = [...found.values()];
-  if (listing.warnsOfIgnored && files[0])
-    report('IGNORED_FILES', 'folder', ignoredFilesText(files, 'unknown'), files[0].hint);
 }
 
 /** The playbook has not asked for this file, so a broken one only warns. */

@@ -2,7 +2,7 @@
 
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
-import type { IgnoredFile } from '../../core/steps/ignored-files.ts';
+import type { IgnoredFile } from '../../core/steps/local-files.ts';
 import type { FilesetSpec } from '../syntax/value-types.ts';
 import { realPathOf } from './allowed-paths.ts';
 import { isInside } from './globs.ts';

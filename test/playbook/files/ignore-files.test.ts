@@ -66,15 +66,14 @@ describe('an ignore file', () => {
 
   test('that may be missing is obeyed, and a mistyped name lets no ignored file through', async () => {
     const root = treeWith({ 'site/.gitignore': 'key.json' });
-    const listWith = (ignore_file: string) => listed(root, { ignore_file, missing_ignore_file: 'warn' });
+    const ignored = new Map();
+    const listWith = (ignore_file: string) => listed(root, { ignore_file, missing_ignore_file: 'warn' }, { ignored });
     const obeyed = await listWith('.gitignore');
     expect([obeyed.files['key.json'], obeyed.errors]).toEqual([undefined, []]);
     const mistyped = await listWith('.gitingore');
     expect(Object.keys(mistyped.files)).toEqual(NAMES);
-    expect(mistyped.errors).toEqual([
-      expect.stringMatching(/^IGNORED_FILES .*git ignores key.json/),
-      expect.stringMatching(/^IGNORED_FILES .*gitingore does not exist/),
-    ]);
+    expect([...ignored.keys()]).toEqual([join(root, 'site/key.json'), join(root, 'site/lib/key.json')]);
+    expect(mistyped.errors).toEqual([expect.stringMatching(/^IGNORED_FILES .*gitingore does not exist/)]);
   });
 
   test('keeps a link from being followed', async () => {

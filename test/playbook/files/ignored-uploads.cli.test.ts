@@ -202,3 +202,14 @@ test.each([
   cloud.writeText('site/key.json', 'b');
   expect(await planned()).toEqual(refused);
 });
+
+test('an upload that a blocked bucket stops still names its ignored file', async () => {
+  const cloud = await openProject();
+  cloud.declare([
+    google('bk', 'storage.buckets.ensure', { project: PROJECT.split('/')[1], name: 'acme-site' }),
+    google('f', OBJECTS, { bucket: 'acme-site', name: 'a.zip', archive: '{{ filesets.site }}' }),
+  ]);
+  cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}filesets: { site: { folder: site } }\n`);
+  for (const name of ['index.html', 'key.json', '.gitignore']) cloud.writeText(`site/${name}`, 'key.json');
+  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('git ignores key.json');
+});

@@ -38,7 +38,6 @@ export async function listed(root: string, site: object, access: Partial<Fileset
     needsFilesets: true,
     git: { trackedIn: async () => new Set<string>(), excludeFilesOf: async () => [] },
     ignored: new Map(),
-    warnsOfIgnored: true,
     ...access,
   };
   const files = (written && (await listFilesets(written, { playbook, findings }, settings)))?.['site'] ?? {};
