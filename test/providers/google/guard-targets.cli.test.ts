@@ -90,7 +90,11 @@ describe.concurrent("another organisation's bucket that an unchanged step declar
       step: 'bob',
     });
     cloud.write({ steps: [bucket('their-web'), admin({ authoritative: 'roles' })], defaults: { guard: GUARD } });
-    expect(await refused(cloud)).toContainEqual(expect.stringContaining('user:bob@'));
+    const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
+    expect([code, cloud.writes]).toEqual([5, []]);
+    expect(failure.diagnostics).toMatchObject([
+      { code: 'GUARD', detail: expect.stringMatching(/This affects admin, .*user:bob@/) },
+    ]);
   });
 });
 

@@ -93,7 +93,7 @@ it('changes a subnet by its own methods, removes ranges first, and blocks a fixe
     ['setPrivateIpGoogleAccess', { privateIpGoogleAccess: true }],
   ]);
 
-  cloud.write({ steps: [subnet({ network: `${NETWORK}-2` })] });
+  cloud.declare([subnet({ network: `${NETWORK}-2`, privateIpGoogleAccess: true, ...range('b', '10.2.0.0/24') })]);
   const blocked = stepAt((await cloud.plan()).plan, 'subnet');
   expect([blocked.change, Object.keys(blocked.diff)]).toEqual(['blocked', ['network', 'ipCidrRange']]);
   expect(blocked.diagnostics[0]?.detail).toContain("network can't be changed in place");

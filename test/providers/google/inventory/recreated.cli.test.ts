@@ -79,7 +79,7 @@ describe.each(['', '--no-short'])('import --kind all %s', (flag) => {
     expect(fieldsOf('auto')).not.toMatch(/autoscaling|shieldedNodes|masterAuthorized/);
     expect([fieldsOf('large'), fieldsOf('small')].join().match(/nodeCount|processingUnits/g)).toHaveLength(2);
     expect(playbook.match(/^ +(instanceTemplate|versions):/gm)).toHaveLength(2);
-    if (flag !== '') expect(playbook).not.toMatch(/\{\}|kubernetesDashboard/);
+    if (flag === '') expect(playbook).not.toMatch(/\{\}|kubernetesDashboard/);
 
     const { plan } = await cloud.plan();
     expect(plan.steps.filter(({ change }) => change !== 'none')).toEqual([]);

@@ -102,6 +102,7 @@ it('names the step at the end of a long plan', async () => {
   const topics = [...'abcdef'].map((id) =>
     google(id, 'pubsub.topics.ensure', { project: 'acme-shop', name: `topic-${id}` }),
   );
-  cloud.declare([...SOURCES.slice(0, 1), firewall({ network: ID, allowed: [{ IPProtocol: 'icmp' }] }), ...topics]);
+  const rule = firewall({ network: ID, allowed: [{ IPProtocol: 'icmp' }], sourceRanges: ['10.0.0.0/8'] });
+  cloud.declare([...SOURCES.slice(0, 1), rule, ...topics]);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('May fail because of ID_AS_LINK: user');
 });

@@ -121,7 +121,8 @@ describe('the name of a resource that stays', () => {
     for (const shown of [text, report]) expect(shown).toMatch(line);
     expect(await declared(cloud)).toContain(first);
     expect(await declared(cloud, '--stack', 'prod')).toContain(first);
-    const stage = [...STAGE, '--set', 'project_prod=acme-stage'];
+    const own = text.includes('project_prod') ? 'project_prod' : 'project';
+    const stage = ['--stack', 'stage', '--set', `${own}=acme-stage`];
     const refused = await cloud.run(['plan', 'playbook.yaml', '--offline', ...stage]);
     expectExit(refused, 3);
     expect(refused.stderr).toContain(`workload has no "${name}"`);

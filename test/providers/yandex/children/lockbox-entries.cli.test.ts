@@ -186,11 +186,11 @@ test('a secret that is rolled back to an older value is drift, until a new revis
 });
 
 test('after a rollback, a delete takes the entry out of the current version and keeps the others', async () => {
-  const cloud = await openServices({ ...SECRET, salt: entry('salt'), token: entry('token', 'salt') });
+  const cloud = await openServices({ ...only(STEPS, 'secret'), salt: entry('salt'), token: entry('token', 'salt') });
   const { id } = theOne(cloud, 'lockbox secret');
   await cloud.yc('lockbox', 'secret', 'add-version', '--id', id, '--payload', '[{"key":"token"}]');
   rollBack(cloud, 1);
-  declareServices(cloud, { ...SECRET, salt: entry('salt') });
+  declareServices(cloud, { ...only(STEPS, 'secret'), salt: entry('salt') });
   await settled(cloud, '--prune');
   expect(await cloud.yc('lockbox', 'payload', 'get', '--id', id)).toMatchObject({ entries: [{ key: 'salt' }] });
 });

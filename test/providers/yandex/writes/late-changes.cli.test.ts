@@ -49,7 +49,7 @@ test('recover leaves a recent create open, so the stack owns a record set that a
   const recovered = await cloud.recover('--credential', 'sandbox');
   expectExit(recovered, 0);
   expect(recovered.document.resolved).toMatchObject([
-    { verdict: 'not_found', hint: expect.stringContaining('stays open') },
+    { verdict: 'not_found', hint: expect.stringContaining('counts as unfinished') },
   ]);
   land();
   await cloud.applied();

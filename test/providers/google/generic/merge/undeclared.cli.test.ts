@@ -15,7 +15,7 @@ it('names a kept field in every plan and drift, until a prune clears it', async 
   expect(JSON.parse((await cloud.drift('--format', 'json')).stdout).resources[0].dropped).toEqual(dropped);
   for (const ended of [await runPlan(cloud, '--detailed-exitcode'), await cloud.drift()]) {
     expectExit(ended, 0);
-    expect(ended.stdout).toMatch(/messageRetentionDuration left the\s+playbook[\s\S]*900s/);
+    expect(ended.stdout).toMatch(/messageRetentionDuration is\s+no\s+longer\s+declared[\s\S]*900s/);
   }
   const pruned = await cloud.converge('--prune');
   expectExit(pruned, 0);
@@ -31,7 +31,7 @@ it('tells a cleared field once, and names no --prune, under dropped_fields: clea
   cloud.write({ steps: topic(), defaults: { stack: 'prod', ...clear } });
   const [planned, drifted] = [(await runPlan(cloud)).stdout, (await cloud.drift()).stdout];
   expect(planned.match(/messageStoragePolicy/g)).toHaveLength(1);
-  expect(planned).toMatch(/kmsKeyName left the\s+playbook/);
+  expect(planned).toMatch(/kmsKeyName is\s+no\s+longer\s+declared/);
   expect(drifted.replace(/\s+/g, ' ')).toContain('The next apply clears it.');
   expect(planned + drifted).not.toContain('--prune');
 });

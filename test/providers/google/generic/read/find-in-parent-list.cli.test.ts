@@ -92,7 +92,8 @@ it('plans and finds drift by one list of each collection, with the results of si
     `GET ${TOPICS}/topic-2`,
     `GET /v3/${PROJECT}`,
   ];
-  expect(listed.requests).toEqual([expected, expected]);
+  const policies = numbers(6).map((at) => `GET /storage/v1/b/thing-${at}/iam`);
+  expect(listed.requests).toEqual([expected, [...expected, ...policies].toSorted()]);
   expect(alone.requests[0]?.length).toBeGreaterThan(36);
 });
 

@@ -13,10 +13,14 @@ const INSTANCE = google(
   { name: SQL, databaseVersion: 'MYSQL_8_0', settings },
   FREE,
 );
-const user = (verb = 'ensure') => google('app', `sqladmin.instances.users.${verb}`, { name: `${SQL}/users/app` });
+const USER = google('app', 'sqladmin.instances.users.ensure', {
+  name: `${SQL}/users/app`,
+  password: "{{ 'correct-horse-9' | secret }}",
+});
+const DELETE_USER = google('app', 'sqladmin.instances.users.delete', { name: `${SQL}/users/app` });
 const DELETE_INSTANCE = google('main', 'sqladmin.instances.delete', { name: SQL });
 const TOPIC = google('events', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/events` });
-const ALL = [TOPIC, INSTANCE, database(FREE), user()];
+const ALL = [TOPIC, INSTANCE, database(FREE), USER];
 
 const sqlDeletes = ({ writes }: Cloud) => writes.filter((write) => /^DELETE .*\/instances\//.test(write));
 const ONLY_INSTANCE = [expect.stringMatching(/\/instances\/main$/)];
@@ -24,7 +28,7 @@ const ONLY_INSTANCE = [expect.stringMatching(/\/instances\/main$/)];
 describe.each([
   ['destroy', ALL, 'destroy playbook.yaml --exclude events', 'deleted'],
   ['a prune', [TOPIC], 'apply playbook.yaml --prune', 'deleted'],
-  ['delete steps', [TOPIC, DELETE_INSTANCE, database({}, 'delete'), user('delete')], 'apply playbook.yaml', 'deleted'],
+  ['delete steps', [TOPIC, DELETE_INSTANCE, database({}, 'delete'), DELETE_USER], 'apply playbook.yaml', 'deleted'],
   ['a delete step and a prune', [TOPIC, DELETE_INSTANCE], 'apply playbook.yaml --prune', 'absent'],
 ])('an instance, its database and its user in %s', (_, steps, line, outcome) => {
   async function deleted(cloud: Cloud) {
