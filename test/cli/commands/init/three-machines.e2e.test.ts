@@ -111,6 +111,8 @@ test.each(FORGES)(
     // Only the shared log knows that the old subscription is ours to prune.
     edit(cwd, 'playbook.yaml', 'name: worker', 'name: mailer');
     edit(cwd, 'playbook.yaml', 'team: platform', 'team: shop');
+    const old = 'google:pubsub:subscriptions:projects/acme-shop/subscriptions/worker-prod';
+    edit(cwd, 'playbook.yaml', '\nworkflow:', `\nunprotect: [${old}]\nworkflow:`);
     const second = forge.open();
     await run({ name: 'pull_request', pull: second });
     expect(second.comments).toMatchObject([{ body: expect.stringContaining('1 to delete') }]);
