@@ -62,7 +62,9 @@ function style(node: unknown, indent: number, key: string): void {
   if (isScalar(node)) styleText(node, indent + key.length);
   if (!isCollection(node)) return;
   const isKeptOpen = indent === 0 || (indent <= 6 && NEVER_FLOW.includes(key)) || (indent === 4 && key === '');
-  if (!isKeptOpen && indent + key.length + flowWidth(node) <= FLOW_WIDTH) {
+  // A line for each person lets a review show who joins or leaves.
+  const listsPeople = key === 'members' && !isMap(node) && node.items.length > 1;
+  if (!isKeptOpen && !listsPeople && indent + key.length + flowWidth(node) <= FLOW_WIDTH) {
     setFlow(node);
     return;
   }

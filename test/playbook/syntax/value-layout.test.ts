@@ -28,6 +28,11 @@ test.each(['workload', 'defaults', 'input'])('%s has a line for each member', (k
   expect(tidyLines({ [key]: { a: 1 } })).toEqual([`${key}:`, '  a: 1']);
 });
 
+test('several members of a grant get a line each, and a lone one does not', () => {
+  expect(tidyLines({ members: ['user:ann', 'user:bo'] })).toEqual(['members:', '  - user:ann', '  - user:bo']);
+  expect(tidyLines({ members: ['user:ann'] })).toEqual(['members: [user:ann]']);
+});
+
 test("a step's keys and its loop's get the order of fmt", () => {
   const step = tidyStep({ input: {}, action: 'a', loop: { iterator: 'x', in: [] }, step: 'one' });
   expect(JSON.stringify(step)).toBe('{"step":"one","loop":{"in":[],"iterator":"x"},"action":"a","input":{}}');
