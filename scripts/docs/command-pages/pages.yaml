@@ -28,10 +28,7 @@ import:
   see: "[existing resources](../guides/existing-resources.md), [coming from Terraform](../guides/from-terraform.md)"
   exits: { 0: The playbook is written., 4: null, 6: null }
   examples:
-    - {
-        title: Import the topics of a project,
-        run: [import --from projects/acme-shop --kind pubsub.topics --emulator],
-      }
+    - { title: Import the topics of a project, run: [import --from projects/acme-shop --kind pubsub.topics --emulator] }
     - title: Write the playbook to a file, and check it
       run: [import --from projects/acme-shop --kind run.services --out web.yaml --emulator, validate web.yaml]
 
