@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PolicyFinding } from '../../../src/core/policies/findings.ts';
+import type { Step } from '../../../src/core/steps/step.ts';
 import type { Moment } from '../../../src/plan/checks/check-type.ts';
 import { CHECKS } from '../../../src/plan/checks/table.ts';
 import { memoryCatalogue } from '../../support/in-memory/catalogue.ts';
@@ -122,6 +123,15 @@ const CASES: readonly Case[] = [
       // An obstacle that the plan has not even warned of would make the step stale anyway.
       scene.assessment = { obstacles: [{ ...OBSTACLE, severity: 'warning' }] };
       return meetingObstacle(DELETE)(scene);
+    },
+  },
+  {
+    row: 'ignoredFiles',
+    at: WHEN_PLANNED,
+    says: /stopped: key.pem would be uploaded/,
+    steps: () => {
+      const file = { ignored: [{ name: 'key.pem', by: 'git', hint: 'Leave it out.' }] } as unknown as Step['file'];
+      return [box('new', {}, { file })];
     },
   },
   {

@@ -7,7 +7,7 @@ const HERE = `${P}/locations/europe-west1`;
 const long = (length: number) => 'a'.repeat(length);
 
 function problemsOf(kind: string, name: string, verb = 'ensure', strictness: 'error' | 'warning' = 'error') {
-  const input = { name, ...(kind === 'storage.buckets' && { project: 'acme-shop' }) };
+  const input = { name, ...(kind === 'storage.buckets' && { project: 'acme-shop', location: 'EU' }) };
   return linked([stepOf('it', `${kind}.${verb}`, input)], strictness).diagnostics;
 }
 
