@@ -30,6 +30,7 @@ export async function costsByAge<Cost>(team: Team<Cost>): Promise<readonly Recor
     const cwd = temporaryFolder();
     const { step, tool } = topic('orders');
     const orders = { step, tool: { ...tool, input: { ...tool.input, labels: { release: `r${release}` } } } };
+    writeFileSync(join(cwd, 'infra.yaml'), 'exclusive: false');
     writeFileSync(join(cwd, 'base.yaml'), playbookOf(cloudUrl, 'base', [topic('shared')]));
     writeFileSync(join(cwd, 'shop.yaml'), playbookOf(cloudUrl, 'shop', [topic('shared'), orders]));
     const time = clock && { now: clock.now, timing: clock.timing };
