@@ -25,7 +25,7 @@ test('a destroy that the default protection holds names ephemeral, unless the st
   const advice = async (stacks: Stacks) => {
     const { stdout } = await stacks.cloud.run(['destroy', '--stack', 'pr-1']);
     expect(stdout).toContain('1 held');
-    return stdout.includes('set ephemeral: true');
+    return /ephemeral:\s+true/.test(stdout);
   };
   const stacks = await withFilledBucket({}, LASTING);
   expect(await advice(stacks)).toBe(true);

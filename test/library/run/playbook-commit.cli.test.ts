@@ -248,7 +248,7 @@ test('a git that hangs is given up in silence, and no plan asks it for the commi
   const repository = openRepository();
   repository.commit();
   const bin = temporaryFolder();
-  const script = `#!/bin/sh\ncase "$*" in *ls-files*) ;; *) echo "$*" >> ${bin}/asked; exec sleep 60 ;; esac\n`;
+  const script = `#!/bin/sh\ncase "$*" in *ls-files*|*exclude*) ;; *) echo "$*" >> ${bin}/asked; exec sleep 60 ;; esac\n`;
   writeFileSync(join(bin, 'git'), script, { mode: 0o755 });
   vi.stubEnv('PATH', `${bin}:${process.env['PATH']}`);
   await repository.json('plan --stack shop');

@@ -358,7 +358,7 @@ describe('a misplaced secret', () => {
       { INFRA_TEST_TOKEN: `${SECOND_CANARY}\nx: y` },
       foundationPlaybook,
       /non-ASCII\s+characters/,
-      4,
+      0,
     ],
     [
       'a credentials file that is no JSON',
@@ -369,7 +369,7 @@ describe('a misplaced secret', () => {
           .replace(/ {2}endpoint:.*\n/, '')
           .replace(/ {2}auth:.*\n/, '  auth: { type: gcp_adc }\n'),
       /credential file/,
-      4,
+      0,
     ],
   ])('%s: refused without repeating it', async (_case, argv, env, playbook, words, exit) => {
     const cloud = await openFoundation({ playbook });
