@@ -28,6 +28,12 @@ export async function askGit(cwd: string, args: readonly string[], signal: Abort
   });
 }
 
+/** The files in a folder that git tracks. None outside a repository, or without git. */
+export async function trackedIn(folder: string): Promise<ReadonlySet<string>> {
+  const { output } = await askGit(folder, ['ls-files', '-z'], AbortSignal.timeout(GIT_TIMEOUT_MS));
+  return new Set(output.split('\0'));
+}
+
 /** The user's excludes and the repository's, which git reads beside each .gitignore. Empty without a repository or git. */
 export async function excludeFilesOf(repository: string): Promise<readonly string[]> {
   const signal = AbortSignal.timeout(GIT_TIMEOUT_MS);

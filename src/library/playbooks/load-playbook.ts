@@ -2,7 +2,7 @@ import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
-import { askGit, excludeFilesOf, GIT_TIMEOUT_MS } from '../../eventlog/file/git.ts';
+import { excludeFilesOf, trackedIn } from '../../eventlog/file/git.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
 import { mentions, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
@@ -31,12 +31,6 @@ const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 const NEEDS_FILESETS: readonly VerbName[] = [...NEEDS_SECRETS, 'validate', 'orphans', 'graph', 'console'];
 
 const UPLOADS: readonly VerbName[] = [...NEEDS_SECRETS, 'validate'];
-
-/** None outside a repository, or without git. */
-async function trackedIn(folder: string): Promise<ReadonlySet<string>> {
-  const { output } = await askGit(folder, ['ls-files', '-z'], AbortSignal.timeout(GIT_TIMEOUT_MS));
-  return new Set(output.split('\0'));
-}
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
 export async function loadPlaybook(call: Call, inputs: PlaybookInputs, tokenOf: TokenOf) {

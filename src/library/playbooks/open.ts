@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
-import { type GuardSpec, NO_GUARD, playbooksIn } from '../../core/steps/step.ts';
+import { type GuardSpec, isOfNoetl, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/engine-ports.ts';
 import type { StoredPlan } from '../../plan/store/plan-store.ts';
 import { addInputFiles, unreadFileNotes, withReadableFiles } from '../../playbook/files/input-files.ts';
@@ -173,8 +173,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, stored?: St
     notices.push(...(options.offline ? offlineEmulatorNote(flags, options) : credentials));
   }
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));
-  const isOfNoetl = playbooksIn(playbook).every(({ isOwnSyntax }) => !isOwnSyntax);
-  if (mayWrite && (command === 'exec' || isOfNoetl))
+  if (mayWrite && (command === 'exec' || isOfNoetl([playbook], { playbook: null })))
     notices.push(...localLogWarning(host, workspace, options.emulator));
   const tokens = writtenTokens(playbook.steps, tokenOf);
   const sets =

@@ -20,7 +20,7 @@ type Configured = Loaded & Pick<LoadedPlaybook, 'config'>;
 
 /** Throws DiagnosticError if a destroy would delete in other stacks than the one that was typed. */
 export function overruledByPlaybook(call: Call, loaded: Configured): readonly Diagnostic[] {
-  const stack = call.command === 'destroy' ? checkDestroyedStacks(call, loaded) : unusedStack(call, loaded);
+  const stack = call.command === 'destroy' ? checkDestroyedStacks(call, loaded) : unusedStack(call.flags, loaded);
   return [...stack, ...unusedReconcile(call, loaded), ...unusedPermissions(call, loaded)];
 }
 
@@ -39,9 +39,9 @@ function mustMatchFlag({ playbook, config }: Configured): boolean {
   return stackNames(config).length === 0 && !isOfNoetl([playbook], { playbook: null });
 }
 
-function unusedStack({ flags: { stack } }: Call, loaded: Loaded): readonly Diagnostic[] {
+function unusedStack({ stack }: Flags, { playbook, options }: Loaded): readonly Diagnostic[] {
   if (stack === null) return [];
-  const stacks = [...stacksOfPlaybooks([loaded.playbook], loaded.options)];
+  const stacks = [...stacksOfPlaybooks([playbook], options)];
   if (stacks.includes(stack)) return [];
   const detail = `--stack ${stack} has no effect: no step is in that stack. The steps are in ${stacks.join(', ')}.`;
   return [diagnostic('FLAG_UNUSED', detail, { hint: STACK_HINT })];

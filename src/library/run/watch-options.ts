@@ -24,7 +24,7 @@ export async function watchOptions(call: Call & HintContext, { config }: Workspa
   };
 }
 
-/** For a run that loads no playbook. `further` flags are idle too. */
+/** For a run that loads no playbook. */
 export function warnOfPlaybookFlags({ command, flags, listener }: Call, where: string): void {
   const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg'] as const;
   for (const warning of withoutEffect(flags, idle, `on infra ${command} ${where}`)) listener.warnNow(warning);

@@ -3,7 +3,7 @@
 import { sentence } from '../../core/command-hints.ts';
 import { failure, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { playbooksIn } from '../../core/steps/step.ts';
+import { isOfNoetl } from '../../core/steps/step.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 
@@ -13,7 +13,7 @@ export function refuseOverruledStack({ context: { prepared, ports }, runs }: Pla
   const { stack } = options;
   if (stack === null || options.stacks !== undefined || !ports.invocation?.namesStack(stack)) return;
   const stacks = stacksOfPlaybooks([playbook], options);
-  if (stacks.has(stack) || !playbooksIn(playbook).some(({ isOwnSyntax }) => isOwnSyntax)) return;
+  if (stacks.has(stack) || isOfNoetl([playbook], { playbook: null })) return;
   const changed = runs.flatMap((run) => (hasPendingWrite(run) && run.change !== 'create' ? (run.urn ?? []) : []));
   if (changed.length === 0) return;
   const own = [...stacks].join(', ');

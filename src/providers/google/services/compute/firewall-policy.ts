@@ -51,10 +51,13 @@ function whyRuleOpens(next: JsonObject, live: JsonObject) {
   return whyWithoutSource(objectsAt(next, 'rules').filter((rule) => !isAsLive(rule)));
 }
 
+const whyNewPolicyOpens = (policy: JsonObject) => whyRuleOpens(policy, {});
+const whyOwnRuleOpens = (rule: JsonObject) => whyWithoutSource([rule]);
+
 const policy = refine('compute.firewallPolicies', {
   example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
-  input: { check: warningOf((fields) => whyRuleOpens(fields, {})) },
-  create: { refusal: (fields) => whyRuleOpens(fields, {}) },
+  input: { check: warningOf(whyNewPolicyOpens) },
+  create: { refusal: whyNewPolicyOpens },
   update: { refusal: whyRuleOpens },
   changes: { fixed: ['shortName', 'policyType'] },
   lists: {
@@ -92,9 +95,9 @@ const rule = refine('compute.firewallPolicies.rules', {
     match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
   },
   traits: { isElement: true },
-  input: { check: warningOf((fields) => whyWithoutSource([fields])) },
-  create: { refusal: (fields) => whyWithoutSource([fields]) },
-  update: { refusal: (next) => whyWithoutSource([next]) },
+  input: { check: warningOf(whyOwnRuleOpens) },
+  create: { refusal: whyOwnRuleOpens },
+  update: { refusal: whyOwnRuleOpens },
   naming: {
     aliases: { firewallPolicy: ['policy'], name: ['priority'] },
     part: { of: policy.kind, list: 'rules', key: 'priority', type: 'FirewallPolicyRule' },
