@@ -55,9 +55,12 @@ export async function runFaults(when: FakeYcFaultTime, invocation: Invocation): 
       case 'delay':
         await host.wait(action.ms);
         break;
-      case 'hang':
+      case 'hang': {
+        // A reader may answer the output with a signal, so the hang must ignore it by then.
+        const hanging = host.hang(action);
         await host.write('stdout', action.stdout ?? '');
-        return host.hang(action);
+        return hanging;
+      }
       case 'die':
         return host.die(action.signal ?? 'SIGKILL');
       case 'exit':
