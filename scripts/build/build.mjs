@@ -36,20 +36,12 @@ const replacements = replacing([
   // For every token, yaml looks up two debugging switches. That is slow, and they would print secrets.
   { inPackage: 'yaml', text: 'node_process.env.LOG_TOKENS', by: 'false', times: 1 },
   { inPackage: 'yaml', text: 'node_process.env.LOG_STREAM', by: 'false', times: 1 },
-  // These two would print requests and tokens under DEBUG and GOOGLE_SDK_NODE_LOGGING, and they write to the environment.
-  { inPackage: 'debug', text: 'process.env', by: 'Object({ })', times: 7 },
+  // It would print requests and tokens under GOOGLE_SDK_NODE_LOGGING, and it writes to the environment.
   { inPackage: 'google-logging-utils', text: 'process.env', by: 'Object({ })', times: 7 },
   // With DEBUG_AUTH, the probe of the metadata server prints its errors.
   { inPackage: 'gcp-metadata', text: 'process.env.DEBUG_AUTH', by: 'false', times: 1 },
   // Each sign-in would warn that the credential file is not validated. credential-files.ts has validated it.
   { inPackage: 'google-auth-library', text: 'console.warn', by: 'void', times: 6 },
-  // It hands its socket over during the handshake. If the server has answered by then, Node 26 fails the request.
-  {
-    inPackage: 'https-proxy-agent',
-    text: 'return tls.connect(',
-    by: "return ((all) => new Promise((done, fail) => { const one = tls.connect(all, () => done(one)).once('error', fail); }))(",
-    times: 1,
-  },
   // AWS's warning is about its later versions, and the bundled version is pinned.
   {
     inPackage: '@aws-sdk/core',
@@ -221,6 +213,7 @@ async function write(input, output, plugins) {
     cwd: root,
     input,
     platform: 'node',
+    resolve: { alias: { 'https-proxy-agent': join(root, 'src/providers/google/transport/proxy-agent.ts') } },
     preserveEntrySignatures: 'allow-extension',
     plugins: [...plugins, replacements.plugin, rawImports, viteImportGlobPlugin({ root })],
     // The oldest Node that bin/infra.js lets start.

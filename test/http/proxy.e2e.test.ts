@@ -62,7 +62,7 @@ async function behindProxy(status = 200) {
   };
   const doctor = (flags: string, more = {}) =>
     infra(`doctor --provider google --credential ${flags}`.split(' '), { cwd, env: { ...env, ...more } });
-  return { tunnels, calls, doctor };
+  return { tunnels, calls, doctor, env };
 }
 
 it('sign-in, impersonation and API calls all go through the proxy', async () => {
@@ -114,8 +114,49 @@ it("Google's library adds no warning of its own to a sign-in", async () => {
   expect((await doctor(`person --impersonate ${ROBOT}`)).stderr).toBe('');
 });
 
-it('a sign-in survives a handshake that is answered before Node has looked at the socket', async () => {
-  const { tunnels, doctor } = await behindProxy();
+it("a sign-in names the proxy's refusal, and not its password", async () => {
+  const { doctor } = await behindProxy(407);
+  const { stdout, stderr } = await doctor('person');
+  expect(stdout).toMatch(/HTTP 407:.*HTTPS_PROXY/s);
+  expect(stdout + stderr).not.toMatch(/p(@|%40)ssword/);
+});
+
+/** A federated credential file, whose own token comes over plain http from loopback. */
+async function federated() {
+  const issuer = createServer((_request, response) => response.end('of-issuer'));
+  await once(issuer.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void issuer.close());
+  return {
+    type: 'external_account',
+    audience: '//iam.googleapis.com/locations/global/workforcePools/staff/providers/sso',
+    subject_token_type: 'urn:ietf:params:oauth:token-type:jwt',
+    token_url: 'https://sts.googleapis.com/v1/token',
+    credential_source: { url: `http://127.0.0.1:${(issuer.address() as AddressInfo).port}/token` },
+  };
+}
+
+const impersonating = () => ({
+  type: 'impersonated_service_account',
+  service_account_impersonation_url: `https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/${ROBOT}:generateAccessToken`,
+  source_credentials: PERSON,
+});
+
+const LOGINS = [
+  ['a person', () => PERSON, 'oauth2.'],
+  ['a federated file', federated, 'sts.'],
+  ['an impersonating file', impersonating, 'oauth2.'],
+] as const;
+
+it.each(LOGINS)('%s signs in through a proxy that is written as host:port', async (_name, login, host) => {
+  const { tunnels, doctor, env } = await behindProxy();
+  writeFileSync(env.GOOGLE_APPLICATION_CREDENTIALS, JSON.stringify(await login()));
+  expectExit(await doctor('person', { HTTPS_PROXY: new URL(env.HTTPS_PROXY).host }), 0);
+  expect(tunnels[0]?.url).toContain(host);
+});
+
+it.each(LOGINS)('%s survives a handshake that is answered before Node has looked', async (_name, login, host) => {
+  const { tunnels, doctor, env } = await behindProxy();
+  writeFileSync(env.GOOGLE_APPLICATION_CREDENTIALS, JSON.stringify(await login()));
   const late = join(temporaryFolder(), 'late.cjs');
   writeFileSync(
     late,
@@ -126,5 +167,5 @@ it('a sign-in survives a handshake that is answered before Node has looked at th
     };`,
   );
   expectExit(await doctor('person', { NODE_OPTIONS: `--require ${late}` }), 0);
-  expect(tunnels.filter(({ url }) => url?.startsWith('oauth2.'))).toHaveLength(1);
+  expect(tunnels.filter(({ url }) => url?.startsWith(host))).toHaveLength(1);
 });

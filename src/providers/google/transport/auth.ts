@@ -256,7 +256,10 @@ function isNetwork(error: unknown): boolean {
 }
 
 function statusOf(error: unknown): number | null {
-  const status = error instanceof Error && 'status' in error ? error.status : undefined;
+  if (!(error instanceof Error)) return null;
+  // Of a proxy's refusal, the library keeps only Node's message, which ends in the status line.
+  const isOfProxy = 'code' in error && error.code === 'ERR_PROXY_TUNNEL';
+  const status = isOfProxy ? Number(/HTTP\/[\d.]+ (\d+)/.exec(error.message)?.[1]) : 'status' in error && error.status;
   return typeof status === 'number' && status >= 300 && status < 600 ? status : null;
 }
 
