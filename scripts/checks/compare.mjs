@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { root } from '../build/load-source.mjs';
+import { root } from '../build/load-source.ts';
 import { loadBuild } from './compare/build.mjs';
 import { byHandScenarios, terraformScenarios } from './compare/by-hand.mjs';
 import { differences } from './compare/differences.mjs';

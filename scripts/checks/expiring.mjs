@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 import { commandLine } from '../tables/inputs.mjs';
 
 const { dayAt, sixMonthsAfter, EXTENDED_SUPPORT, RETIREMENTS, RUNTIME_DAYS } = await loadSource(`

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 import { commandLine, misused } from '../tables/inputs.mjs';
 
 /** Each reader's share of the inputs. A log is read five times, so it gets fewer. */

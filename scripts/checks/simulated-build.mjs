@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 
 const SIMULATION = join(root, 'test/whole-product/simulation');
 const SIMULATED = {

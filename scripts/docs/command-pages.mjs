@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 import { examplePlayer, SCENE_EXPORTS, SHOP } from './command-pages/scenes.mjs';
 import { EXIT_MEANINGS } from './exit-meanings.mjs';
 import { keepCurrent, table } from './generated-files.mjs';

@@ -1,6 +1,6 @@
 // Runs `infra demo` and draws the README's pictures of it; with --check only says whether they are current.
 
-import { loadSource } from '../build/load-source.mjs';
+import { loadSource } from '../build/load-source.ts';
 import { keepCurrent } from './generated-files.mjs';
 import { terminalPicture, withoutColour } from './terminal-picture.mjs';
 

@@ -1,7 +1,7 @@
 // What the scripts share that write files of the repository.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root } from '../build/load-source.mjs';
+import { root } from '../build/load-source.ts';
 
 /** Empty if there is no such file. */
 export function current(path) {

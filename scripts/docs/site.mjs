@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, sep } from 'node:path';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 import { KIND_EXPORTS, kindIndex, kindPages } from './site/kind-pages.mjs';
 
 const work = join(root, '.site');

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 import { fail, writeFiles } from './write-files.mjs';
 
 // One of the projects in which test/providers/google/curated-kinds.cli.test.ts applies every kind's example.

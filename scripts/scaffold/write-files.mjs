@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root } from '../build/load-source.mjs';
+import { root } from '../build/load-source.ts';
 
 export function fail(message) {
   console.error(message);

@@ -1,7 +1,7 @@
 // Writes a Yandex kind with labels, its Terraform file, its example, its commands in the fake `yc`, and the test of its life.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadSource, root } from '../build/load-source.mjs';
+import { loadSource, root } from '../build/load-source.ts';
 import { fail, writeFiles } from './write-files.mjs';
 
 const EXAMPLES = 'src/providers/yandex/describe/examples.yaml';

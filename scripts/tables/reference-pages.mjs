@@ -1,7 +1,7 @@
 // Writes the table of the kinds' pages in Google's REST reference. See docs/maintainers/api-tables.md.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadSource } from '../build/load-source.mjs';
+import { loadSource } from '../build/load-source.ts';
 import { documentNames, readDocument } from './discovery-documents.mjs';
 import { commandLine, namesIn, refuseLossIn } from './inputs.mjs';
 import { generatedResources } from './terraform/provider-source.mjs';

@@ -5,7 +5,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { loadSource } from '../../build/load-source.mjs';
+import { loadSource } from '../../build/load-source.ts';
 import { edgesOf, keepingPlans } from './edges.mjs';
 
 const NOW = Date.parse('2026-01-01T00:00:00Z');

@@ -2,7 +2,7 @@
 // meet the same cloud.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../build/load-source.mjs';
+import { root } from '../../build/load-source.ts';
 import { loseNextResponse } from './build.mjs';
 import { inFolder, PLAYBOOK, stagesOf } from './stages.mjs';
 

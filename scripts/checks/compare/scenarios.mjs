@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { isMap, parseDocument, visit } from 'yaml';
-import { loadSource, root } from '../../build/load-source.mjs';
+import { loadSource, root } from '../../build/load-source.ts';
 import { inFolder, PLAYBOOK, stagesOf } from './stages.mjs';
 
 export function fixtureScenarios() {

@@ -1,7 +1,7 @@
 // Writes tables/defaults/ from recordings, Google's discovery documents and magic-modules, and prints what changed.
 // See docs/maintainers/defaults.md.
 import { join } from 'node:path';
-import { root } from '../../build/load-source.mjs';
+import { root } from '../../build/load-source.ts';
 import { shortTypeName, Types } from '../api-tables/fields.mjs';
 import { documentNames, readDocument } from '../discovery-documents.mjs';
 import { commandLine } from '../inputs.mjs';

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadSource, root } from '../../build/load-source.mjs';
+import { loadSource, root } from '../../build/load-source.ts';
 import { commandLine, refuse } from '../inputs.mjs';
 import { googleExports, lateInGoogle } from './google.mjs';
 import { lateInYandex, yandexExports } from './yandex.mjs';

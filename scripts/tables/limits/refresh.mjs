@@ -1,7 +1,7 @@
 // Writes tables/limits/ from magic-modules and Google's discovery documents, and prints what changed.
 // See docs/maintainers/provider-facts.md.
 import { join } from 'node:path';
-import { root } from '../../build/load-source.mjs';
+import { root } from '../../build/load-source.ts';
 import { documentNames, readDocument } from '../discovery-documents.mjs';
 import { commandLine } from '../inputs.mjs';
 import { readDefinitions } from '../provider-facts/definitions.mjs';

@@ -1,7 +1,7 @@
 // Writes provider-facts/ from a checkout of magic-modules, and prints what changed. See docs/maintainers/provider-facts.md.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../build/load-source.mjs';
+import { root } from '../../build/load-source.ts';
 import { commandLine, refuseLoss } from '../inputs.mjs';
 import { readDefinitions } from './definitions.mjs';
 import { factsOf, lockScope, mutexForm, secretsOf } from './facts.mjs';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadSource } from '../../build/load-source.mjs';
+import { loadSource } from '../../build/load-source.ts';
 import { refuse } from '../inputs.mjs';
 
 const COMMIT = 'd57784406a';

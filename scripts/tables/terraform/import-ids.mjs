@@ -3,7 +3,7 @@
 //   node scripts/tables/terraform/import-ids.mjs PROVIDER
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadSource } from '../../build/load-source.mjs';
+import { loadSource } from '../../build/load-source.ts';
 import { commandLine, namesIn, refuseLossIn } from '../inputs.mjs';
 
 const WANTED = 'checkout of terraform-provider-google';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { isDistFresh } from '../../../scripts/build/fresh-build.mjs';
+import { isDistFresh } from '../../../scripts/build/fresh-build.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PREFIX = 'infra-safety-build-';
@@ -37,7 +37,7 @@ function build(folder: string): void {
   for (const name of ['package.json', 'fixtures', 'src', 'action.yml'])
     symlinkSync(join(ROOT, name), join(dirname(folder), name));
   if (isDistFresh(ROOT) && copyDist(folder)) return;
-  const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build/build.mjs'), '--out', folder], {
+  const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build/build.ts'), '--out', folder], {
     encoding: 'utf8',
   });
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);

@@ -11,7 +11,7 @@ export async function npmPack(further: readonly string[] = []): Promise<string> 
   for (const name of ['package.json', 'bin', 'scripts', ...further])
     cpSync(join(ROOT, name), join(cwd, name), { recursive: true });
   // `dist` is copied, so `prepare` need neither install nor build.
-  writeFileSync(join(cwd, 'scripts/build/build.mjs'), '');
+  writeFileSync(join(cwd, 'scripts/build/build.ts'), '');
   mkdirSync(join(cwd, 'node_modules/rolldown'), { recursive: true });
   cpSync(dirname(await builtCli()), join(cwd, 'dist'), { recursive: true });
   // As a build leaves it.

@@ -15,7 +15,7 @@ it('the build fails when an upgraded package words a replaced text differently',
   const parser = join(checkout, 'node_modules/yaml/dist/parse/parser.js');
   writeFileSync(parser, readFileSync(parser, 'utf8').replace('env.LOG_TOKENS', "env['LOG_TOKENS']"));
 
-  const { status, stderr } = spawnSync(process.execPath, ['scripts/build/build.mjs'], {
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/build/build.ts'], {
     cwd: checkout,
     encoding: 'utf8',
   });

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { thirdPartyLicences } from '../../../scripts/build/third-party-licences.mjs';
+import { thirdPartyLicences } from '../../../scripts/build/third-party-licences.ts';
 import { builtCli } from '../../support/program/built-cli.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

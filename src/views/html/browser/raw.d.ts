@@ -1,4 +1,4 @@
-/** A file's text. Vite does this for the tests, and `scripts/build/raw-imports.mjs` for the build. */
+/** A file's text. Vite does this for the tests, and `scripts/build/raw-imports.ts` for the build. */
 declare module '*?raw' {
   const text: string;
   export = text;

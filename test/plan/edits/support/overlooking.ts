@@ -1,7 +1,7 @@
 // A build of the program whose comparisons overlook a field on demand, as a faulty merge would.
 import { join } from 'node:path';
-// @ts-expect-error The scripts have no types.
-import { loadSource, root } from '../../../../scripts/build/load-source.mjs';
+import { loadSource, root } from '../../../../scripts/build/load-source.ts';
+import type { runCli } from '../../../../src/cli/program.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import type { RunsInfra } from '../../../support/program/cli-process.ts';
 
@@ -29,9 +29,13 @@ const faults = {
 
 /** Gives a function that makes a program which overlooks these paths. */
 export async function buildOverlooking(): Promise<(...paths: readonly string[]) => RunsInfra> {
-  const { runCli: program } = await loadSource("export { runCli } from './src/cli/program.ts';", root, {}, {}, [
-    faults,
-  ]);
+  const { runCli: program } = await loadSource<{ runCli: typeof runCli }>(
+    "export { runCli } from './src/cli/program.ts';",
+    root,
+    {},
+    {},
+    [faults],
+  );
   return (...overlooked) =>
     (argv, options) => {
       Object.assign(globalThis, { overlooked });

@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { loadSource } from '../../../../scripts/build/load-source.mjs';
+import { loadSource } from '../../../../scripts/build/load-source.ts';
 import { withEmulator } from './emulated.mjs';
 import { inTurn, round, run } from './measure.mjs';
 

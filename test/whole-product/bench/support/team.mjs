@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { loadSource } from '../../../../scripts/build/load-source.mjs';
+import { loadSource } from '../../../../scripts/build/load-source.ts';
 import { startFront } from '../../../support/cloud/api-front.mjs';
 import { withEmulator } from './emulated.mjs';
 import { median, round, run } from './measure.mjs';

@@ -1,5 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { BundledPackage } from './bundled-packages.ts';
+
+type Package = Omit<BundledPackage, 'needs'>;
 
 const PROVIDER_FACTS = `The files in provider-facts/ and limits/ have field paths, flags and the bounds of values from magic-modules, and none of its code or text.
 
@@ -24,7 +27,7 @@ const ROLE_TABLES = `The names of Google's roles, and of their permissions, come
 ${readFileSync(new URL('./iam-dataset-licence.txt', import.meta.url), 'utf8')}`;
 
 /** Words that only the full text of each licence has. A notice that merely links to its licence lacks them. */
-const TERMS = {
+const TERMS: Readonly<Record<string, string>> = {
   'Apache-2.0': 'TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION',
   'BSD-3-Clause': 'Redistribution and use in source and binary forms',
   ISC: 'Permission to use, copy, modify, and',
@@ -35,31 +38,33 @@ const TERMS = {
 const APACHE = readFileSync(new URL('../../LICENSE', import.meta.url), 'utf8');
 
 /** The licence texts of the bundled packages, which must ship with their code. Throws if a text is not found. */
-export function thirdPartyLicences(packages) {
+export function thirdPartyLicences(packages: readonly Package[]): string {
   return [...packages.map(noticeOf), ROLE_TABLES, PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
 }
 
-function noticeOf(found) {
+function noticeOf(found: Package): string {
   const { name, version, license = 'no licence' } = found;
   const texts = textsOf(found, /^(licen[cs]e|notice)([.-](?![cm]?[jt]s|json).*)?$/i);
   if (!hasTerms(texts, license)) texts.push(...readmeSections(found), ...copyrightHeaders(found));
   if (!hasTerms(texts, license) && license.includes('Apache-2.0')) texts.push(APACHE);
   if (!hasTerms(texts, license)) {
-    const known = `scripts/build/third-party-licences.mjs knows ${Object.keys(TERMS).join(', ')}`;
+    const known = `scripts/build/third-party-licences.ts knows ${Object.keys(TERMS).join(', ')}`;
     throw new Error(`${name} ${version} is bundled, but the text of its licence (${license}) is not found; ${known}.`);
   }
   return `${name} ${version}, ${license}\n\n${[...new Set(texts.map((text) => text.trim()))].join('\n\n')}\n`;
 }
 
 /** `license` is an SPDX expression, such as `(Apache-2.0 AND BSD-3-Clause)`. */
-function hasTerms(texts, license) {
+function hasTerms(texts: readonly string[], license: string): boolean {
   const words = texts.join(' ').replace(/\s+/g, ' ');
   const choices = license.replace(/[()]/g, '').split(' OR ');
-  return choices.some((choice) => choice.split(' AND ').every((id) => id in TERMS && words.includes(TERMS[id])));
+  return choices.some((choice) =>
+    choice.split(' AND ').every((id) => TERMS[id] !== undefined && words.includes(TERMS[id])),
+  );
 }
 
 /** A folder of bundled files may have a licence of its own, as undici's `fetch` does. */
-function textsOf({ folder, files }, fileName) {
+function textsOf({ folder, files }: Pick<Package, 'folder' | 'files'>, fileName: RegExp): string[] {
   return [...new Set([folder, ...files.map((file) => dirname(file))])].flatMap((place) =>
     readdirSync(place)
       .filter((entry) => fileName.test(entry))
@@ -68,12 +73,12 @@ function textsOf({ folder, files }, fileName) {
   );
 }
 
-function readmeSections({ folder }) {
+function readmeSections({ folder }: Package): string[] {
   const section = /^#* *licen[cs]e *\r?\n(?:[-=]+\r?\n)?([\s\S]*?)(?=^#|^\[.+\]: |(?![\s\S]))/im;
   return textsOf({ folder, files: [] }, /^readme/i).flatMap((readme) => section.exec(readme)?.[1] ?? []);
 }
 
-function copyrightHeaders({ files }) {
+function copyrightHeaders({ files }: Package): string[] {
   const headers = files.flatMap((file) => /^\/\/ Copyright .*\n(?:\/\/.*\n)*/m.exec(readFileSync(file, 'utf8')) ?? []);
   return headers.map((header) => header.replace(/^\/\/ ?/gm, ''));
 }

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Plugin } from 'rolldown';
 
 /** `import text from './page.css?raw'` gives the file's text, as in Vite. */
-export const rawImports = {
+export const rawImports: Plugin = {
   name: 'raw-imports',
   resolveId: {
     filter: { id: /\?raw$/ },
-    handler: (source, importer) => `\0${join(dirname(importer), source)}`,
+    handler: (source, importer = '') => `\0${join(dirname(importer), source)}`,
   },
   load: {
     filter: { id: /\?raw$/ },

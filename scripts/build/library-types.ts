@@ -1,15 +1,12 @@
 // Makes the text of dist/library.d.ts: the options from the table of flags, and the results from the JSON schemas.
-import { PLAYBOOK_TYPE_EXPORTS, playbookTypes } from './playbook-types.mjs';
-
-export const LIBRARY_EXPORTS = `${PLAYBOOK_TYPE_EXPORTS}
-export { toJSONSchema } from 'zod/mini';
-export { RESULT_SCHEMAS } from './src/core/documents/schemas/results.ts';
-export { FLAGS, METHOD_FLAGS } from './src/library/flags.ts';
-export { INSTANCE_FLAGS, optionsOfFlags } from './src/library/instance/options.ts';
-`;
+import type { Flag, FlagList, FlagName } from '../../src/library/flags.ts';
+import type { Option } from '../../src/library/instance/options.ts';
+import { playbookTypes } from './playbook-types.ts';
+import { found, literal, type Schema, type Schemas } from './schema.ts';
+import type * as Sources from './type-sources.ts';
 
 /** The schemas that get a name, by their id. Others are written out where they are used. */
-const NAMES = {
+const NAMES: Readonly<Record<string, string>> = {
   diagnostic: 'Diagnostic',
   fact: 'Fact',
   plan: 'Plan',
@@ -106,73 +103,75 @@ interface CallOptions {
   readonly onEvent?: ((event: InfraEvent) => unknown) | undefined;
 }`;
 
-const OWN_OPTIONS = {
+const OWN_OPTIONS: Readonly<Record<string, string>> = {
   open: '  /** Paths start here. Default: the current folder. */\n  readonly cwd?: string | undefined;\n',
   output: '  /** Read only this output. */\n  readonly name?: string | undefined;\n',
   show: '  /** A step or a URN. Without it, the report lists the owned resources. */\n  readonly subject?: string | undefined;\n',
   why: '  /** A step, a URN, or a member such as `user:ann@acme.example`. */\n  readonly subject: string;\n',
 };
 
-export async function libraryTypes(code) {
+export async function libraryTypes(code: typeof Sources): Promise<string> {
   const types = [...optionTypes(code), ...resultTypes(code), ...(await playbookTypes(code))];
   return `${[HEAD, ...types, 'export {};'].join('\n\n')}\n`;
 }
 
-function optionTypes({ FLAGS, METHOD_FLAGS, INSTANCE_FLAGS, optionsOfFlags }) {
-  return Object.entries({ open: INSTANCE_FLAGS, ...METHOD_FLAGS }).map(([name, flags]) => {
-    const reworded = (flag) => flags.find(({ syntax }) => syntax === FLAGS[flag].syntax) ?? FLAGS[flag];
+function optionTypes({ FLAGS, METHOD_FLAGS, INSTANCE_FLAGS, optionsOfFlags }: typeof Sources): string[] {
+  return Object.entries<FlagList>({ open: INSTANCE_FLAGS, ...METHOD_FLAGS }).map(([name, flags]) => {
+    const reworded = (flag: FlagName): Flag =>
+      flags.filter((one) => typeof one !== 'string').find(({ syntax }) => syntax === FLAGS[flag].syntax) ?? FLAGS[flag];
     const options = optionsOfFlags(flags).filter(({ flag }) => flag !== 'confirm');
     const members = options.map((option) => optionMember(option, reworded(option.flag)));
-    const head = `${name[0].toUpperCase()}${name.slice(1)}Options${name === 'open' ? '' : ' extends CallOptions'}`;
+    const head = `${name.charAt(0).toUpperCase()}${name.slice(1)}Options${name === 'open' ? '' : ' extends CallOptions'}`;
     return `export interface ${head} {\n${OWN_OPTIONS[name] ?? ''}${members.join('')}}`;
   });
 }
 
-function optionMember({ name, type, isNegated }, { syntax, help, choices }) {
+function optionMember({ name, type, isNegated }: Option, { syntax, help, choices }: Flag): string {
   const written = choices?.map(literal).join(' | ') ?? (type === 'strings' ? 'string | readonly string[]' : type);
   const isOpposite = isNegated !== syntax.startsWith('--no-');
   const about = isOpposite ? `The opposite of \`${syntax}\`` : `\`${syntax}\``;
   return `  /** ${about}: ${help.replaceAll('*/', '*\\/')} */\n  readonly ${name}?: ${written} | undefined;\n`;
 }
 
-function resultTypes({ RESULT_SCHEMAS, toJSONSchema }) {
-  const [plan, report, event] = ['plan', 'report', 'event'].map((name) => toJSONSchema(RESULT_SCHEMAS[name]));
+function resultTypes({ RESULT_SCHEMAS, toJSONSchema }: typeof Sources): string[] {
+  const schemaOf = (name: keyof typeof RESULT_SCHEMAS) => toJSONSchema(RESULT_SCHEMAS[name]) as Schema;
+  const [plan, report, event] = [schemaOf('plan'), schemaOf('report'), schemaOf('event')];
   const definitions = { ...plan.$defs, ...report.$defs, ...event.$defs };
-  const declare = (name, schema) => `export interface ${name} ${typeOf(schema, definitions)}`;
-  const reportOf = (command) => report.anyOf.find(({ properties }) => properties?.command?.const === command);
-  const events = event.anyOf.filter(
-    ({ properties }) => '@level' in properties && !OTHER_EVENTS.includes(properties.type.const),
+  const declare = (name: string, schema: Schema | undefined) =>
+    `export interface ${name} ${typeOf(found(schema, name), definitions)}`;
+  const reportOf = (command: string) =>
+    report.anyOf?.find(({ properties }) => properties?.['command']?.const === command);
+  const events = (event.anyOf ?? []).filter(
+    ({ properties = {} }) => '@level' in properties && !OTHER_EVENTS.includes(String(properties['type']?.const)),
   );
   return [
     ...Object.entries(NAMES).map(([id, name]) => declare(name, definitions[id])),
     ...Object.entries(REPORTS).map(([command, name]) => declare(name, reportOf(command))),
-    declare('Difference', definitions.failure.properties.differences.items),
+    declare('Difference', definitions['failure']?.properties?.['differences']?.items),
     `export type InfraEvent = ${typeOf({ anyOf: events }, definitions)};`,
   ];
 }
 
-function typeOf(schema, definitions, indent = '') {
-  const inner = (part) => typeOf(part, definitions, indent);
+function typeOf(schema: Schema, definitions: Schemas, indent = ''): string {
+  const inner = (part: Schema) => typeOf(part, definitions, indent);
   const id = schema.$ref?.split('/').at(-1);
-  if (id !== undefined) return NAMES[id] ?? inner(definitions[id]);
+  if (id !== undefined) return NAMES[id] ?? inner(found(definitions[id], id));
   if ('const' in schema) return literal(schema.const);
   if (schema.enum) return schema.enum.map(literal).join(' | ');
-  const choices = schema.anyOf ?? schema.oneOf ?? (Array.isArray(schema.type) && schema.type.map((type) => ({ type })));
+  const choices =
+    schema.anyOf ?? schema.oneOf ?? (typeof schema.type === 'object' && schema.type.map((type) => ({ type })));
   if (choices) return choices.map(inner).join(' | ');
-  if (schema.type === 'array') return `Array<${inner(schema.items)}>`;
+  if (schema.type === 'array') return `Array<${inner(found(schema.items, 'items of a list'))}>`;
   if (schema.properties) return objectType(schema, definitions, indent);
-  if (schema.type === 'object') return `Record<string, ${inner(schema.additionalProperties)}>`;
-  return schema.type === 'integer' ? 'number' : (schema.type ?? 'unknown');
+  if (schema.type === 'object')
+    return `Record<string, ${inner(found(schema.additionalProperties, 'values of a map'))}>`;
+  return schema.type === 'integer' ? 'number' : String(schema.type ?? 'unknown');
 }
 
-function objectType({ properties, required = [] }, definitions, indent) {
+function objectType({ properties = {}, required = [] }: Schema, definitions: Schemas, indent: string): string {
   const members = Object.entries(properties).map(([key, schema]) => {
     const name = `${/^\w+$/.test(key) ? key : literal(key)}${[...required, ...ALWAYS_PRESENT].includes(key) ? '' : '?'}`;
     return `${indent}  ${name}: ${typeOf(schema, definitions, `${indent}  `)};\n`;
   });
   return `{\n${members.join('')}${indent}}`;
-}
-
-function literal(value) {
-  return typeof value === 'string' ? `'${value}'` : String(value);
 }

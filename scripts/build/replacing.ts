@@ -1,12 +1,22 @@
+import type { Plugin } from 'rolldown';
+
+interface Replacement {
+  readonly inPackage: string;
+  readonly text: string;
+  readonly by: string;
+  readonly times: number;
+}
+
 /**
  * A plugin that replaces texts in the code of packages. After the last bundle, `requireAll` throws unless each `text`
  * was found exactly `times` times: an upgrade that rewords the code would otherwise undo the replacement in silence.
  */
-export function replacing(rules) {
+export function replacing(rules: readonly Replacement[]): { readonly plugin: Plugin; requireAll(): void } {
   // By file, because several bundles may hold one file.
-  const tallies = rules.map((rule) => ({ ...rule, matches: new Map() }));
-  const isIn = (id, name) => id.replaceAll('\\', '/').split('/node_modules/').at(-1).startsWith(`${name}/`);
-  const handler = (source, id) => {
+  const tallies = rules.map((rule) => ({ ...rule, matches: new Map<string, number>() }));
+  const isIn = (id: string, name: string) =>
+    id.replaceAll('\\', '/').split('/node_modules/').at(-1)?.startsWith(`${name}/`);
+  const handler = (source: string, id: string) => {
     let code = source;
     for (const { text, by, matches } of tallies.filter(({ inPackage }) => isIn(id, inPackage))) {
       const pieces = code.split(text);
@@ -25,7 +35,7 @@ export function replacing(rules) {
         return found === times ? [] : `${inPackage} has "${text}" ${found} times, not ${times}`;
       });
       if (wrong.length > 0)
-        throw new Error(`A replacement of scripts/build/build.mjs no longer matches:\n${wrong.join('\n')}`);
+        throw new Error(`A replacement of scripts/build/build.ts no longer matches:\n${wrong.join('\n')}`);
     },
   };
 }

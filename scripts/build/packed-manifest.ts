@@ -2,7 +2,9 @@
 // on disk, so those keys have other names while npm packs.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 
-const PACKED_NAMES = [
+type Renames = readonly (readonly [from: string, to: string])[];
+
+const PACKED_NAMES: Renames = [
   ['dependencies', 'inlinedDependencies'],
   ['prepare', 'prepare:clone'],
 ];
@@ -10,7 +12,7 @@ const PACKED_NAMES = [
 export const writePackedManifest = () => renameKeys(PACKED_NAMES);
 export const restoreManifest = () => renameKeys(PACKED_NAMES.map(([name, packed]) => [packed, name]));
 
-function renameKeys(names) {
+function renameKeys(names: Renames): void {
   let text = readFileSync('package.json', 'utf8');
   for (const [from, to] of names) text = text.replace(`"${from}":`, `"${to}":`);
   writeFileSync('package.json.next', text);

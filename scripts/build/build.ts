@@ -8,16 +8,16 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
-import { rolldown } from 'rolldown';
+import { type ChunkingContext, type OutputChunk, type OutputOptions, type Plugin, rolldown } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
-import { billOfMaterials } from './bill-of-materials.mjs';
-import { bundledPackages } from './bundled-packages.mjs';
-import { isDistFresh } from './fresh-build.mjs';
-import { plainExports } from './plain-exports.mjs';
-import { rawImports } from './raw-imports.mjs';
-import { replacing } from './replacing.mjs';
-import { secondCopies } from './second-copies.mjs';
-import { thirdPartyLicences } from './third-party-licences.mjs';
+import { billOfMaterials } from './bill-of-materials.ts';
+import { bundledPackages, type Manifest } from './bundled-packages.ts';
+import { isDistFresh } from './fresh-build.ts';
+import { plainExports } from './plain-exports.ts';
+import { rawImports } from './raw-imports.ts';
+import { replacing } from './replacing.ts';
+import { secondCopies } from './second-copies.ts';
+import { thirdPartyLicences } from './third-party-licences.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const require = createRequire(import.meta.url);
@@ -25,8 +25,8 @@ const { values } = parseArgs({ options: { out: { type: 'string' }, 'if-stale': {
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
 /** Takes the place of `dist` once it is complete. */
 const next = `${dist}.next`;
-const readJson = (name) => JSON.parse(readFileSync(join(root, name), 'utf8'));
-const manifest = readJson('package.json');
+const readJson = (name: string) => JSON.parse(readFileSync(join(root, name), 'utf8'));
+const manifest: Manifest = readJson('package.json');
 
 /**
  * Changes to the bundled packages, mostly so that they obey no switch of the environment. After an upgrade that changes
@@ -52,14 +52,14 @@ const replacements = replacing([
 ]);
 
 /** Defers loading slow, rarely used Node modules until one of their functions is called. */
-const lazily = (modules) => ({
+const lazily = (modules: Readonly<Record<string, readonly string[]>>): Plugin => ({
   name: 'lazily',
   resolveId: (source) => (source in modules ? `\0lazy:${source}` : null),
   load: (id) => {
     if (!id.startsWith('\0lazy:node:')) return null;
     const name = id.slice('\0lazy:node:'.length);
     return modules[`node:${name}`]
-      .map((key) => `exports.${key} = (...all) => require('${name}').${key}(...all);`)
+      ?.map((key) => `exports.${key} = (...all) => require('${name}').${key}(...all);`)
       .join('\n');
   },
 });
@@ -81,7 +81,7 @@ const lazyInFakeYc = lazily({
 const MINIFY = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
 
 /** The minifier can't escape the text of a tagged template, because its tag may read the raw form. */
-function requireLatin1({ fileName, code }) {
+function requireLatin1({ fileName, code }: OutputChunk): void {
   const index = code.search(/[\u0100-\uffff]/);
   if (index === -1) return;
   const around = code.slice(Math.max(0, index - 40), index + 40);
@@ -92,18 +92,24 @@ function requireLatin1({ fileName, code }) {
  * Ordinary playbooks don't need these packages, but synchronous code may call them at any time. So each is a file of its
  * own, which the first use of an export loads. A package's entries share their modules, so they share that file.
  */
-const ON_DEMAND = { yaml: ['yaml', 'yaml/util'], re2js: ['re2js'], cel: ['@bufbuild/cel', '@bufbuild/cel/ext'] };
+const ON_DEMAND: Readonly<Record<string, readonly string[]>> = {
+  yaml: ['yaml', 'yaml/util'],
+  re2js: ['re2js'],
+  cel: ['@bufbuild/cel', '@bufbuild/cel/ext'],
+};
 
-const wholePackage = {
+const wholePackage: Plugin = {
   name: 'whole-package',
   resolveId: (source) => (source.startsWith('\0whole:') ? source : null),
   load(id) {
     if (!id.startsWith('\0whole:')) return null;
-    return ON_DEMAND[id.slice('\0whole:'.length)].map((entry) => `exports['${entry}'] = require('${entry}');`).join('');
+    return ON_DEMAND[id.slice('\0whole:'.length)]
+      ?.map((entry) => `exports['${entry}'] = require('${entry}');`)
+      .join('');
   },
 };
 
-const onDemand = ([name, entries]) => ({
+const onDemand = ([name, entries]: [string, readonly string[]]): Plugin => ({
   name: `${name}-on-demand`,
   resolveId(source) {
     if (source === `./${name}.cjs`) return { id: source, external: true };
@@ -118,7 +124,7 @@ const onDemand = ([name, entries]) => ({
   },
 });
 
-const mainIsBuilt = {
+const mainIsBuilt: Plugin = {
   name: 'main-is-built',
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
 };
@@ -136,14 +142,14 @@ const POLICY_CODE = /src[\\/](policy[\\/]|core[\\/]policies[\\/]|providers[\\/]g
 /** Prices share the policies' view of a resource, and must not load the rest. */
 const PRICE_CODE = /src[\\/](plan[\\/]prices|providers[\\/]google[\\/]prices[\\/]catalogue)\.ts/;
 
-let main;
-let offline;
+let main: ReadonlySet<string> | undefined;
+let offline: ReadonlySet<string> | undefined;
 /** The ids of all modules in the bundles. */
-const bundled = [];
+const bundled: string[] = [];
 if (!(values['if-stale'] && isDistFresh(root))) {
   rmSync(next, { recursive: true, force: true });
   // The types take seconds, so another process writes them meanwhile.
-  const writeTypes = [join(root, 'scripts/build/write-types.mjs'), next];
+  const writeTypes = [join(root, 'scripts/build/write-types.ts'), next];
   await Promise.all([promisify(execFile)(process.execPath, writeTypes), bundle()]);
   rmSync(dist, { recursive: true, force: true });
   renameSync(next, dist);
@@ -154,7 +160,7 @@ if (!(values['if-stale'] && isDistFresh(root))) {
  * Opening a file costs about as much as running it. So one chunk has the code of every command, one the code of
  * the playbook commands, and one that of policies. The rest splits at lazy imports.
  */
-function chunkOf(id, graph) {
+function chunkOf(id: string, graph: ChunkingContext): string | null {
   // zod's index exports its JSON Schema generator, which only `infra schema` calls.
   if (/zod.*json-schema/.test(id)) return null;
   main ??= reachable(['src/cli/main.ts'], graph);
@@ -166,13 +172,13 @@ function chunkOf(id, graph) {
 }
 
 /** The modules and their transitive static imports. */
-function reachable(paths, graph) {
+function reachable(paths: readonly string[], graph: ChunkingContext): ReadonlySet<string> {
   const found = new Set(paths.map((path) => join(root, path)));
   for (const id of found) for (const other of graph.getModuleInfo(id)?.importedIds ?? []) found.add(other);
   return found;
 }
 
-async function bundle() {
+async function bundle(): Promise<void> {
   await write(
     { main: 'src/cli/main.ts', library: 'src/library/entry.ts' },
     {
@@ -208,7 +214,7 @@ async function bundle() {
   writeFileSync(join(next, 'sbom.cdx.json'), billOfMaterials(manifest, packages, readJson('package-lock.json')));
 }
 
-async function write(input, output, plugins) {
+async function write(input: Record<string, string>, output: OutputOptions, plugins: readonly Plugin[]): Promise<void> {
   const build = await rolldown({
     cwd: root,
     input,
@@ -238,18 +244,19 @@ async function write(input, output, plugins) {
     ...output,
   });
   await build.close();
-  for (const chunk of files.filter(({ type }) => type === 'chunk')) {
+  for (const chunk of files.filter((file) => file.type === 'chunk')) {
     requireLatin1(chunk);
     bundled.push(...chunk.moduleIds);
   }
 }
 
 /** The first command that loads a chunk decides which of its functions are cached. A failure only costs speed. */
-function warmCodeCache() {
+function warmCodeCache(): void {
   const cwd = mkdtempSync(join(tmpdir(), 'infra-build-'));
   // The builder's own log, configuration and cache stay out of reach.
-  const options = { cwd, env: { PATH: process.env.PATH, HOME: cwd }, encoding: 'utf8' };
-  const infra = (...command) => spawnSync(process.execPath, [join(dist, 'entry.cjs'), ...command], options).stdout;
+  const options = { cwd, env: { PATH: process.env.PATH, HOME: cwd }, encoding: 'utf8' } as const;
+  const infra = (...command: string[]) =>
+    spawnSync(process.execPath, [join(dist, 'entry.cjs'), ...command], options).stdout;
   const playbook = join(root, 'scripts/build/warm-up.yaml');
   const emulated = [playbook, '--emulator', '--set', 'action=apply'];
   infra('plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/build/warm-up-policies'));

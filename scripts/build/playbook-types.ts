@@ -3,20 +3,18 @@
 // The compiler finds a misspelt key only if one member of a union is left after it has compared `action`, `use` and
 // `kind`. So no two members may accept the same action, and no pattern may cover an action that is known.
 
-export const PLAYBOOK_TYPE_EXPORTS = `
-export { playbookSchemaText } from './src/cli/commands/schema/playbook.ts';
-export { shippedInputs } from './src/cli/commands/schema/shipped-modules.ts';
-export { providerSchemas } from './src/library/wiring/catalogues.ts';
-export { SHORT_KEYS } from './src/playbook/syntax/keys.ts';
-export { PLACE_KEYS } from './src/core/steps/common-keys.ts';
-export { USE_KEYS } from './src/playbook/modules/use-step.ts';
-`;
+import type { ProviderSchema } from '../../src/core/values/json-schema.ts';
+import { found, literal, type Schema } from './schema.ts';
+import type * as Sources from './type-sources.ts';
+
+type Definitions = Record<string, Schema>;
+type TypeWriter = ReturnType<typeof typeWriter>;
 
 /** The members of the unions below declare these keys. */
 const CHOOSING_KEYS = ['action', 'service', 'input', 'use', 'with', 'tool', 'kind'];
 
 /** The definitions that the types below stand for. */
-const NAMES = {
+const NAMES: Readonly<Record<string, string>> = {
   step: 'TypedStep',
   action: 'ActionName',
   defaults: 'Defaults',
@@ -35,7 +33,7 @@ const NAMES = {
   unspecified: 'Unspecified',
 };
 
-const inside = (type) => `\${${type}}`;
+const inside = (type: string) => `\${${type}}`;
 const [STRING, NUMBER] = [inside('string'), inside('number')];
 
 const HEAD = `/** One element of a playbook's \`workflow\`. */
@@ -117,20 +115,21 @@ interface OwnModuleCall {
   with?: Mapping | Open;
 }`;
 
-export async function playbookTypes(code) {
-  const { definitions, ...root } = JSON.parse(await code.playbookSchemaText());
+export async function playbookTypes(code: typeof Sources): Promise<string[]> {
+  const { definitions, ...root }: Schema & { definitions: Definitions } = JSON.parse(await code.playbookSchemaText());
   const providers = await code.providerSchemas([]);
   const writer = typeWriter(definitions);
   const { declare } = writer;
-  const keysOf = ({ properties, required }, isWanted) => ({
+  const defined = (id: string) => found(definitions[id], id);
+  const keysOf = ({ properties = {}, required = [] }: Schema, isWanted: (key: string) => boolean) => ({
     required,
     properties: Object.fromEntries(
       Object.entries(properties).filter(([key]) => isWanted(key) && !CHOOSING_KEYS.includes(key)),
     ),
   });
-  const stepKeys = (isWanted) => keysOf(definitions.step, isWanted);
-  const isShort = (key) => key in code.SHORT_KEYS;
-  const tool = definitions.tool.then;
+  const stepKeys = (isWanted: (key: string) => boolean) => keysOf(defined('step'), isWanted);
+  const isShort = (key: string) => key in code.SHORT_KEYS;
+  const tool = found(defined('tool').then, 'keys of a tool');
   const known = knownCalls(providers, definitions, writer, code.PLACE_KEYS);
   const generic = genericCalls(providers);
   const modules = [...code.shippedInputs()].map(([use, inputs]) => {
@@ -140,13 +139,13 @@ export async function playbookTypes(code) {
   // The compiler checks the input of a misspelt action against the last member, by place or by name.
   const otherCalls = ['OtherServiceCall', 'ShortOtherServiceCall', '_UnknownCall'];
   // Programs read `workflow` without a check. One that only computes writes `workflow: []`.
-  const typedRoot = { ...root, required: [...root.required, 'workflow'] };
+  const typedRoot = { ...root, required: [...(root.required ?? []), 'workflow'] };
   const sections = [
     '/** A playbook whose keys, actions and inputs the compiler checks. */\n' +
       `export ${declare('TypedPlaybook', typedRoot, [`[key: \`x-${STRING}\`]: unknown;`])}`,
     HEAD,
-    `type Loop = ${writer.typeOf(definitions.loop, '')};`,
-    declare('Defaults', definitions.defaults),
+    `type Loop = ${writer.typeOf(defined('loop'), '')};`,
+    declare('Defaults', defined('defaults')),
     declare(
       'StepKeys',
       stepKeys((key) => !isShort(key)),
@@ -168,19 +167,24 @@ export async function playbookTypes(code) {
 }
 
 /** One interface for the actions of a kind that share their input. */
-function knownCalls(providers, definitions, { declare }, placeKeys) {
-  const groups = new Map();
+function knownCalls(
+  providers: readonly ProviderSchema[],
+  definitions: Definitions,
+  { declare }: TypeWriter,
+  placeKeys: readonly string[],
+) {
+  const groups = new Map<string, { input: Schema; first: string; names: string[] }>();
   for (const { name, input } of providers.flatMap(({ actions }) => actions)) {
     const key = JSON.stringify([name.replace(/\.\w+$/, ''), input]);
-    groups.set(key, { input, names: [...(groups.get(key)?.names ?? []), name] });
+    groups.getOrInsert(key, { input, first: name, names: [] }).names.push(name);
   }
-  return [...groups.values()].map(({ names, input }) => {
-    const [provider, service] = names[0].split('.');
+  return [...groups.values()].map(({ input, first, names }) => {
+    const [provider, service] = first.split('.');
     const short = provider === 'google' ? names.map((one) => one.slice(`google.${service}.`.length)) : [];
-    const name = typeName(`${names[0]} call`);
+    const name = typeName(`${first} call`);
     // A name of its own keeps the compiler's messages short.
-    if (input.$ref === undefined) definitions[`${names[0]} input`] = input;
-    const named = input.$ref === undefined ? { $ref: `#/definitions/${names[0]} input` } : input;
+    if (input.$ref === undefined) definitions[`${first} input`] = input;
+    const named = input.$ref === undefined ? { $ref: `#/definitions/${first} input` } : input;
     const properties = {
       action: { enum: [...names, ...short] },
       input: { anyOf: [named, { $ref: '#/definitions/templateOrEmpty' }] },
@@ -195,23 +199,28 @@ function knownCalls(providers, definitions, { declare }, placeKeys) {
 }
 
 /** The schema has one pattern for the kinds of each service that it describes, and one for the other services. */
-function genericCalls(providers) {
+function genericCalls(providers: readonly ProviderSchema[]) {
   const known = new Set(providers.flatMap(({ actions }) => actions.map(({ name }) => name)));
-  const found = { calls: [], otherServices: [], verbs: [] };
+  const generic: Record<'calls' | 'otherServices' | 'verbs', string[]> = { calls: [], otherServices: [], verbs: [] };
   for (const pattern of providers.flatMap(({ otherActions }) => otherActions)) {
     const parts = /^\^google\.(?:(\w+)\.\((.*)\)|\((.*)\)\.\.\+)\.\((.*)\)\$$/.exec(pattern.replaceAll('\\.', '.'));
     if (parts === null) throw new Error(`No type is known for the actions ${pattern}.`);
-    const [, service, kinds, otherServices, verbs] = parts;
-    found.verbs = verbs.split('|');
-    if (otherServices !== undefined) found.otherServices = otherServices.split('|');
-    else found.calls.push(...callsOfService(service, kinds.split('|').filter(Boolean), found.verbs, known));
+    const [, service = '', kinds = '', otherServices, verbs = ''] = parts;
+    generic.verbs = verbs.split('|');
+    if (otherServices !== undefined) generic.otherServices = otherServices.split('|');
+    else generic.calls.push(...callsOfService(service, kinds.split('|').filter(Boolean), generic.verbs, known));
   }
-  return found;
+  return generic;
 }
 
 /** The API tables may add reads to a kind that is written by hand. */
-function callsOfService(service, kinds, verbs, known) {
-  const openVerbs = (kind) => verbs.filter((verb) => !known.has(`google.${service}.${kind}.${verb}`));
+function callsOfService(
+  service: string,
+  kinds: readonly string[],
+  verbs: readonly string[],
+  known: ReadonlySet<string>,
+): string[] {
+  const openVerbs = (kind: string) => verbs.filter((verb) => !known.has(`google.${service}.${kind}.${verb}`));
   const whole = kinds.filter((kind) => openVerbs(kind).length === verbs.length);
   const rest = kinds
     .filter((kind) => !whole.includes(kind))
@@ -222,12 +231,12 @@ function callsOfService(service, kinds, verbs, known) {
 }
 
 /** Writes types, and remembers the definitions that they refer to. */
-function typeWriter(definitions) {
-  const wanted = new Map();
+function typeWriter(definitions: Definitions) {
+  const wanted = new Map<string, string>();
 
-  function nameOf(reference) {
+  function nameOf(reference: string): string {
     const id = reference.replace('#/definitions/', '');
-    if (Object.hasOwn(NAMES, id)) return NAMES[id];
+    if (NAMES[id] !== undefined) return NAMES[id];
     // zod makes up the id of the one recursive schema.
     const name = id === '__schema0' ? 'InputDeclaration' : typeName(id);
     if ((wanted.get(name) ?? id) !== id) throw new Error(`${id} and ${wanted.get(name)} would both be ${name}.`);
@@ -235,30 +244,34 @@ function typeWriter(definitions) {
     return name;
   }
 
-  function typeOf(schema, indent) {
+  function typeOf(schema: Schema, indent: string): string {
     return [...new Set(optionsOf(schema, indent))].join(' | ');
   }
 
-  function optionsOf(schema, indent) {
+  function optionsOf(schema: Schema, indent: string): string[] {
     if (schema.$ref !== undefined) return [nameOf(schema.$ref)];
     if ('const' in schema || schema.enum) return (schema.enum ?? [schema.const]).map(literal);
     const choices = schema.anyOf ?? schema.oneOf;
     if (choices) return shortest(choices.flatMap((choice) => optionsOf(choice, indent)));
-    if (Array.isArray(schema.type)) return schema.type.flatMap((type) => optionsOf({ ...schema, type }, indent));
+    if (typeof schema.type === 'object') return schema.type.flatMap((type) => optionsOf({ ...schema, type }, indent));
     if (schema.type === 'array') return [listType(schema.items ?? {}, indent)];
     if (schema.properties) return [objectType(schema, indent)];
-    if (schema.type === 'object') return [`Mapping<${typeOf(schema.additionalProperties ?? {}, indent)}>`];
+    if (schema.type === 'object') return [`Mapping<${typeOf(schema.additionalProperties || {}, indent)}>`];
     if (schema.type === 'string') return [textType(schema.pattern)];
     return [schema.type === 'integer' ? 'number' : (schema.type ?? 'unknown')];
   }
 
-  function listType(items, indent) {
-    const built = items.anyOf?.find(({ properties }) => properties?.$value)?.properties.$value;
+  function listType(items: Schema, indent: string): string {
+    const built = items.anyOf?.find(({ properties }) => properties?.['$value'])?.properties?.['$value'];
     if (built === undefined) return `ReadonlyArray<${typeOf(items, indent)}>`;
     return `List<${[...new Set(optionsOf(built, indent))].filter((one) => one !== 'Open').join(' | ')}>`;
   }
 
-  function objectType({ properties, required = [], additionalProperties: others = false }, indent, more = []) {
+  function objectType(
+    { properties = {}, required = [], additionalProperties: others = false }: Schema,
+    indent: string,
+    more: readonly string[] = [],
+  ): string {
     const deeper = `${indent}  `;
     const members = Object.entries(properties).flatMap(([key, schema]) => {
       const { description } = schema;
@@ -273,12 +286,13 @@ function typeWriter(definitions) {
     return `{\n${lines.map((line) => `${deeper}${line}\n`).join('')}${indent}}`;
   }
 
-  const declare = (head, schema, more) => `interface ${head} ${objectType(schema, '', more)}`;
+  const declare = (head: string, schema: Schema, more?: readonly string[]) =>
+    `interface ${head} ${objectType(schema, '', more)}`;
 
   /** A definition may refer to further ones, which join the map while it is read. */
   function* written() {
     for (const [name, id] of wanted) {
-      const schema = definitions[id];
+      const schema = found(definitions[id], id);
       yield schema.properties ? declare(name, schema) : `type ${name} = ${typeOf(schema, '')};`;
     }
   }
@@ -287,7 +301,7 @@ function typeWriter(definitions) {
 }
 
 /** Leaves out the options that another one covers. */
-function shortest(options) {
+function shortest(options: readonly string[]): string[] {
   if (options.includes('unknown')) return ['unknown'];
   const scalars = ['string', 'number', 'boolean', 'Open'];
   if (scalars.every((one) => options.includes(one)))
@@ -297,7 +311,7 @@ function shortest(options) {
 }
 
 /** A type can't hold a pattern, so only a choice of words in any case stays narrow. */
-function textType(pattern = '') {
+function textType(pattern = ''): string {
   const words = /^\^\(?(?:\?:)?((?:\[\w\w\]|[\w|-])+)\)?\$$/.exec(pattern)?.[1];
   if (words === undefined) return 'string';
   const choices = words
@@ -307,15 +321,11 @@ function textType(pattern = '') {
   return `AnyCase<${choices.map(literal).join(' | ')}>`;
 }
 
-function union(name, members) {
+function union(name: string, members: readonly string[]): string {
   return `type ${name} =\n${members.map((member) => `  | ${member}`).join('\n')};`;
 }
 
 /** `pubsub.v1.Topic` gives `PubsubV1Topic`. */
-function typeName(id) {
-  return id.replace(/(?:^|[^a-zA-Z0-9]+)(\w)/g, (_, first) => first.toUpperCase());
-}
-
-function literal(value) {
-  return typeof value === 'string' ? `'${value}'` : String(value);
+function typeName(id: string): string {
+  return id.replace(/(?:^|[^a-zA-Z0-9]+)(\w)/g, (_, first: string) => first.toUpperCase());
 }

@@ -1,1 +1,0 @@
-export declare function isDistFresh(root: string): boolean;

@@ -1,3 +1,0 @@
-import { restoreManifest } from './packed-manifest.mjs';
-
-restoreManifest();
