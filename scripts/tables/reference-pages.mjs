@@ -22,8 +22,7 @@ const ROOTS = {
 const [documents, checkout] = commandLine(USAGE, { least: 2 }).positionals;
 const files = documentNames(documents);
 namesIn(join(checkout, 'mmv1/products'), /^compute$/, 'a checkout of GoogleCloudPlatform/magic-modules');
-const { groupBy, tableOf, usualPage, versionsOf } = await loadSource(`
-  export { groupBy } from './src/core/graph.ts';
+const { tableOf, usualPage, versionsOf } = await loadSource(`
   export { tableOf, versionsOf } from './src/providers/google/tables/tables.ts';
   export { usualPage } from './src/providers/google/describe/reference-pages.ts';
 `);
@@ -42,7 +41,7 @@ function linkedRoots() {
     const root = /^https:.*\/rest(?=\/?$|\/v\d)/.exec(resource.references?.api ?? '')?.[0];
     return root ? { service, root: root.replace('//docs.cloud.', '//cloud.') } : [];
   });
-  const rarestFirst = [...groupBy(links, ({ service, root }) => `${service} ${root}`).values()].sort(
+  const rarestFirst = [...Map.groupBy(links, ({ service, root }) => `${service} ${root}`).values()].sort(
     (a, b) => a.length - b.length,
   );
   return Object.fromEntries(rarestFirst.map(([{ service, root }]) => [service, root]));

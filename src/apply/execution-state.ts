@@ -2,7 +2,6 @@ import { setMaxListeners } from 'node:events';
 import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome, PlanStep } from '../core/documents/plan.ts';
-import { groupBy } from '../core/graph.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
@@ -153,7 +152,7 @@ const isToCreate = ({ change, held }: StepRun) => change === 'create' && held ==
 
 /** The actions with so many planned creates that one list can show their resources as absent. */
 function manyCreatesOf(runs: readonly StepRun[]): Execution['manyCreates'] {
-  const byAction = groupBy(runs.filter(isToCreate), ({ item }) => item.spec.name);
+  const byAction = Map.groupBy(runs.filter(isToCreate), ({ item }) => item.spec.name);
   return new Set([...byAction].flatMap(([action, { length }]) => (length >= FEWEST_FOR_ABSENCE ? action : [])));
 }
 

@@ -3,7 +3,6 @@
 
 import { mention, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
-import { groupBy } from '../core/graph.ts';
 import type { Output, Playbook } from '../core/steps/step.ts';
 import { jsonEquals, lazily, type Reference, referencesIn } from '../core/values/value.ts';
 import { resultAt, type StepResult } from '../plan/prepare/references.ts';
@@ -23,7 +22,7 @@ export class MovedResults {
     for (const [address, { result }] of steps) if (result.stable !== undefined) this.#planned.set(address, result);
     this.#published = lazily(() => {
       const values = publishers.flatMap(({ outputs }) => outputs.map(({ value }) => value));
-      return groupBy(referencesIn(values), ({ address }) => address);
+      return Map.groupBy(referencesIn(values), ({ address }) => address);
     });
   }
 
@@ -63,7 +62,7 @@ export class MovedResults {
 
   #errors(given: readonly Reference[], consequence: string): readonly Diagnostic[] {
     const moved = given.filter((ref) => this.#hasMoved(ref));
-    return [...groupBy(moved, ({ address }) => address)].map(([address, refs]) => {
+    return [...Map.groupBy(moved, ({ address }) => address)].map(([address, refs]) => {
       // A value may be a secret, so only its path is named.
       const paths = shortList([...new Set(refs.map(({ path }) => path))]);
       const detail = sentence`The cloud has changed ${paths} of ${mention(address)} during this apply. ${consequence}`;

@@ -10,7 +10,6 @@
 
 import { type Advice, advice, type Hint, joinHints, lineToPaste, type PlainEdit, sentence } from './command-hints.ts';
 import { shortList } from './diagnostics.ts';
-import { groupBy } from './graph.ts';
 import { withValueFor } from './stack-choices.ts';
 
 export type EditValue = NonNullable<PlainEdit['value']>;
@@ -168,12 +167,12 @@ const REACH = { module: ' (for all the steps of its module)', loop: ' (for all t
 
 function clausesOf(verb: Remedy['verb'], all: readonly AdvisedEdit[]): string {
   const edits = all.filter((edit) => !isCondition(edit));
-  const clauses = [...groupBy(edits, ({ file, step }) => `${file} ${step}`).values()].map((own) => {
+  const clauses = [...Map.groupBy(edits, ({ file, step }) => `${file} ${step}`).values()].map((own) => {
     const reach = own.find((edit) => edit.reach !== undefined)?.reach;
     const distinct = [...new Map(own.map((edit) => [editWords(edit), edit])).values()];
     return { own, action: actionOf(verb, distinct), reach: reach === undefined ? '' : REACH[reach] };
   });
-  const alike = [...groupBy(clauses, ({ action, reach }) => action + reach).values()].map((group) => {
+  const alike = [...Map.groupBy(clauses, ({ action, reach }) => action + reach).values()].map((group) => {
     const { action = '', reach = '' } = group[0] ?? {};
     if (verb === 'with' && reach === '' && clauses.length === 1) return action;
     return `${action} ${verb === 'add' ? 'to' : 'in'} ${stepWords(group.flatMap(({ own }) => own))}${reach}`;
@@ -186,7 +185,7 @@ function isCondition({ alone }: AdvisedEdit): boolean {
 }
 
 function actionOf(verb: Remedy['verb'], edits: readonly PlainEdit[]): string {
-  const byVerb = groupBy(edits, ({ turnsOff }) => (turnsOff && verb !== 'with' ? 'turn' : verb));
+  const byVerb = Map.groupBy(edits, ({ turnsOff }) => (turnsOff && verb !== 'with' ? 'turn' : verb));
   return [...byVerb].map(([word, own]) => `${word} ${editWords(...own)}`).join(' and ');
 }
 
@@ -257,8 +256,8 @@ interface PlacedLine {
 /** One block for each place. Steps that get the same lines share theirs. */
 function blocksOf(lines: readonly PlacedLine[]): Hint {
   const textsOf = (own: readonly PlacedLine[]) => [...new Set(own.map(({ text }) => text))];
-  const places = [...groupBy(lines, ({ file, step, under }) => `${file} ${step} ${under}`).values()];
-  const blocks = [...groupBy(places, (own) => `${own[0]?.file} ${own[0]?.under} ${textsOf(own)}`).values()]
+  const places = [...Map.groupBy(lines, ({ file, step, under }) => `${file} ${step} ${under}`).values()];
+  const blocks = [...Map.groupBy(places, (own) => `${own[0]?.file} ${own[0]?.under} ${textsOf(own)}`).values()]
     .map((group) => group.flat())
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map((own) => sentence`${placeOfLines(own)}: ${joinHints(textsOf(own).map(lineToPaste), ' ')}`);

@@ -2,8 +2,6 @@
 //
 //   false if infra.stack == 'dev' else omit   and prod gets false:   false if infra.stack in ['dev', 'prod'] else omit
 
-import { groupBy } from './graph.ts';
-
 /** Stacks and values are expressions of a template. */
 interface StackChoice {
   readonly byStack: ReadonlyMap<string, string>;
@@ -25,7 +23,7 @@ export function choosesByStack(expression: string): boolean {
 export function withValueFor(expression: string, stack: string, value: string): string {
   const { byStack, otherwise } = choiceIn(expression);
   const differing = [...new Map([...byStack, [stack, value]])].filter(([, own]) => own !== otherwise);
-  const branches = [...groupBy(differing, ([, own]) => own)].map(([own, alike]) => {
+  const branches = [...Map.groupBy(differing, ([, own]) => own)].map(([own, alike]) => {
     const names = alike.map(([name]) => name).join(', ');
     return `${own} if infra.stack ${alike.length === 1 ? `== ${names}` : `in [${names}]`} else `;
   });

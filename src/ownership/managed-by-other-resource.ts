@@ -2,7 +2,7 @@
 // replaces it at will and still needs it, so the stack should give it up, and neither restore nor delete it.
 import { advice, infra } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
-import { compareText, groupBy } from '../core/graph.ts';
+import { compareText } from '../core/graph.ts';
 import { type Owned, wasTakenOver } from '../core/log/fold.ts';
 import type { Json } from '../core/values/value.ts';
 import type { Ownership } from './identity/resource-index.ts';
@@ -19,7 +19,7 @@ export interface Claim {
  */
 async function withJudges({ catalogues, model }: Ownership, claims: readonly Claim[]) {
   const takenOver = claims.filter(({ owned }) => wasTakenOver(owned));
-  const groups = [...groupBy(takenOver, ({ owned }) => owned.provider)].map(async ([provider, own]) => {
+  const groups = [...Map.groupBy(takenOver, ({ owned }) => owned.provider)].map(async ([provider, own]) => {
     const judge = await catalogues.get(provider)?.deletion.originsAmong([...model.owned.values()]);
     return judge ? own.map((claim) => ({ ...claim, judge })) : [];
   });
@@ -44,9 +44,11 @@ export async function unwatchedBeside(ownership: Ownership, claims: readonly Cla
 
 /** One warning for each stack, with the command that gives its managed resources up. */
 export function forgetAdvice(managers: ReadonlyMap<Owned, string>): readonly Diagnostic[] {
-  return [...groupBy(managers, ([{ stack }]) => stack)].map(([stack, own]) => {
+  return [...Map.groupBy(managers, ([{ stack }]) => stack)].map(([stack, own]) => {
     const urns = own.map(([{ urn }]) => urn).sort(compareText);
-    const counts = [...groupBy(own, ([, manager]) => manager)].map(([manager, { length }]) => `${manager} (${length})`);
+    const counts = [...Map.groupBy(own, ([, manager]) => manager)].map(
+      ([manager, { length }]) => `${manager} (${length})`,
+    );
     const detail = `Stack ${JSON.stringify(stack)} owns resources that are managed by ${shortList(counts)}.`;
     const hint = advice`Remove any step of theirs, and stop managing them. This deletes nothing: ${infra('forget', ...urns, '--stack', stack)}`;
     return diagnostic('MANAGED_ELSEWHERE', detail, { hint });

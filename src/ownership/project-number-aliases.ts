@@ -1,5 +1,4 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { groupBy } from '../core/graph.ts';
 import { urnsByResourceId } from '../core/log/fold.ts';
 import type { Declaration, NamedWithin, Observation } from '../core/steps/action-spec.ts';
 import { declaredTarget, type OpenedReader, readSessions, readTarget } from './cloud-readers.ts';
@@ -102,7 +101,7 @@ function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]
   const owned = [...ownership.model.owned.keys()].flatMap((urn) => parse({ urn }));
   const isUnlinked = lacksOtherName(ownership);
   const shapeOf = ({ before, after }: Name) => `${before} ${after}`;
-  const alike = groupBy([...owned, ...asked].filter(isUnlinked), shapeOf);
+  const alike = Map.groupBy([...owned, ...asked].filter(isUnlinked), shapeOf);
   const guarded = owned.filter((name) => isUnlinked(name) && appliedProtect(ownership, name.urn) === true);
   const pairs = new Map<string, Pair>();
   for (const one of asked.filter(isUnlinked)) {

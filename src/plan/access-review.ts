@@ -3,7 +3,7 @@
 
 import { type Diagnostic, isError } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
-import { append, groupBy } from '../core/graph.ts';
+import { append } from '../core/graph.ts';
 import type { AccessWrite } from '../core/steps/access-review.ts';
 import { lazily, objectOf } from '../core/values/value.ts';
 import type { PlanContext } from './context.ts';
@@ -73,7 +73,7 @@ async function findingsOn(context: PlanContext, judged: readonly StepRun[], all:
       .filter((owned) => ownership.hasTrait(owned, 'isGrant'))
       .map(({ lastDesired }) => objectOf(lastDesired)),
   );
-  const reviews = [...groupBy(judged, ({ provider }) => provider)].map(async ([provider, runs]) => {
+  const reviews = [...Map.groupBy(judged, ({ provider }) => provider)].map(async ([provider, runs]) => {
     if (provider === null) return [];
     const own = new Map(runs.map((run) => [run.address, run]));
     const writes = all.map((run): AccessWrite => {

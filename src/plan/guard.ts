@@ -4,7 +4,6 @@
 
 import { type Diagnostic, detailText, isError, onePerCause, withLead } from '../core/diagnostics.ts';
 import { isPending } from '../core/documents/plan.ts';
-import { groupBy } from '../core/graph.ts';
 import type { GuardSpec } from '../core/steps/step.ts';
 import { jsonEquals } from '../core/values/value.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';
@@ -19,7 +18,7 @@ export type NewPlaces = ReadonlyMap<string, StepRun>;
  * in `created`, which this plan has yet to create.
  */
 export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlaces): Promise<readonly Diagnostic[]> {
-  const groups = groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
+  const groups = Map.groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
     JSON.stringify([step.provider, step.auth, step.endpoint, step.settings, step.guard]),
   );
   const moves = [...steps.values()].filter((run) => run.change === 'move' && run.held === null);
@@ -33,7 +32,7 @@ export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlace
     // costs no more requests than checking all places at once.
     const unguarded = moves.filter(({ item }) => !jsonEquals(item.step.guard, guard));
     const check = { session, guard, created, moves: unguarded };
-    const specific = [...groupBy(uses, ({ place }) => place)].map(async ([place, users]) =>
+    const specific = [...Map.groupBy(uses, ({ place }) => place)].map(async ([place, users]) =>
       [...(await session.checkGuard(guard, [place])), ...(await movesOutOfGuard(check, place))]
         .filter((one) => !general.map(detailText).includes(detailText(one)))
         .flatMap((found) => users.map(({ run }) => ofStep(run, found))),

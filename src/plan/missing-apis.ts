@@ -3,7 +3,6 @@
 import { sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
-import { groupBy } from '../core/graph.ts';
 import type { MissingApis, PlannedStep } from '../providers/preflight.ts';
 import type { PlanRun } from './plan-run.ts';
 import type { StepRun } from './step-run.ts';
@@ -22,7 +21,7 @@ export function isUnread({ change, present }: StepRun): boolean {
 /** Finds all the disabled APIs that the plan needs. Sends no request for a plan without writes and refused reads. */
 export async function checkApis({ plan, steps }: PlanRun): Promise<ApiCheck> {
   const open = [...steps.values()].filter((run) => hasPendingWrite(run) || (isUnread(run) && run.held === null));
-  const asking = [...groupBy(open, ({ provider }) => provider)].map(([provider, own]) => {
+  const asking = [...Map.groupBy(open, ({ provider }) => provider)].map(([provider, own]) => {
     const cloud = own[0]?.item.step.provider;
     // An API that a blocked step enables is not missing either.
     const ofCloud = open.filter(({ item }) => item.step.provider === cloud);

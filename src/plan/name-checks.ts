@@ -5,7 +5,6 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan } from '../core/documents/plan.ts';
 import { causesOf, type Gap, type GapReason } from '../core/documents/unchecked-reasons.ts';
 import { dayAt } from '../core/expiry.ts';
-import { groupBy } from '../core/graph.ts';
 import type { CatalogueQuestion, NamingStep, Unanswered, UndeclaredReference } from '../core/steps/name-checks.ts';
 import { once } from '../core/values/value.ts';
 import type { Planning } from './context.ts';
@@ -29,7 +28,7 @@ export async function withNameChecks(planning: Planning, planned: PlanRun): Prom
   const { warnings, gaps } = await checkNames(planning, planned);
   // The steps' events are out already, so each warning gets its own.
   for (const diagnostic of warnings) planning.ports.emit({ type: 'diagnostic', diagnostic });
-  const byStep = groupBy(warnings, ({ address }) => address);
+  const byStep = Map.groupBy(warnings, ({ address }) => address);
   const steps = plan.steps.map((step) => {
     const own = byStep.get(step.address);
     return own === undefined ? step : { ...step, diagnostics: [...step.diagnostics, ...own] };

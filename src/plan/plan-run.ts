@@ -2,7 +2,6 @@ import { distinctHints, joinHints } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { hasPendingWrite, type Plan, type PlannedBatch, type PlanVerb, summarize } from '../core/documents/plan.ts';
-import { groupBy } from '../core/graph.ts';
 import type { LeftoversRow } from '../core/log/stack-rows.ts';
 import { outputsReadBy, uncheckedIn } from '../core/steps/needed-outputs.ts';
 import type { Output } from '../core/steps/step.ts';
@@ -118,7 +117,7 @@ export function batchOf({ item: { declaration, step } }: StepRun): string {
 function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
   const limitOf = ({ item, write }: StepRun) => item.catalogue.batchLimit(item.declaration, write);
   const batches: PlannedBatch[] = [];
-  for (const group of groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()) {
+  for (const group of Map.groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()) {
     const [first] = group;
     if (first === undefined) continue;
     const limit = limitOf(first);

@@ -1,6 +1,6 @@
 import { detailText, diagnostic, onePerDetail } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
-import { closureOf, groupBy } from '../core/graph.ts';
+import { closureOf } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
 import { comesWithContainer } from './decide/built-in-parts.ts';
@@ -52,7 +52,7 @@ async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbO
     }),
   );
   const checks = new Map<StepRun, WriteCheck[]>();
-  const asking = [...groupBy(writes, ({ run }) => run.provider)].map(async ([provider, own]) => {
+  const asking = [...Map.groupBy(writes, ({ run }) => run.provider)].map(async ([provider, own]) => {
     const cloud = own[0]?.run.item.step.provider;
     const plan = writes.flatMap(({ run, write }) => (run.item.step.provider === cloud ? [write] : []));
     const results = await provider?.preflight?.(

@@ -1,6 +1,5 @@
 // Builds the log's rows for stacks that are joined by `needs`. apply/publish-outputs.ts writes them.
 import { CHANGE_TRAITS, isHeldChange, isPending } from '../core/documents/plan.ts';
-import { groupBy } from '../core/graph.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import {
   appliedWith,
@@ -31,7 +30,7 @@ type Publication = Pick<PlannedOutput, 'stack' | 'name' | 'change' | 'after' | '
 
 /** One row for each stack of `changes`, with all that it has published by then. */
 export function outputsRows(run: JoinedRun, rows: Rows, changes: readonly Publication[], digest: string): OutputsRow[] {
-  return [...groupBy(changes, ({ stack }) => stack)].map(([stack, own]) => {
+  return [...Map.groupBy(changes, ({ stack }) => stack)].map(([stack, own]) => {
     const before = publishedBy(rows, stack);
     const names = own.map(({ name }) => name);
     const outputs = { ...omit(before?.outputs ?? {}, names) };
@@ -101,7 +100,9 @@ export function refreshedOutputs(run: JoinedRun, rows: Rows): readonly (Publicat
 export function needsRows(run: JoinedRun, rows: Rows, isDone: (step: StepRun) => boolean): readonly NeedsRow[] {
   const { prepared, steps, ownership } = run;
   const { dependants = [] } = prepared.playbook;
-  const byStack = groupBy(dependants.length === 0 ? [] : prepared.declared.values(), ({ stack }) => stackName(stack));
+  const byStack = Map.groupBy(dependants.length === 0 ? [] : prepared.declared.values(), ({ stack }) =>
+    stackName(stack),
+  );
   return dependants.flatMap(({ stack, needs }) => {
     const isUpToDate = isConverging(prepared) && isApplied(run, byStack.get(stack) ?? [], isDone);
     if (!isUpToDate && ![...steps.values()].some((step) => step.stack === stack && isPending(step))) return [];

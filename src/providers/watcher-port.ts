@@ -11,7 +11,6 @@ import type {
 import type { Reach } from '../core/documents/clean-up-cautions.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { FoundGrants, Sighted, UncoveredGrant } from '../core/documents/reports.ts';
-import { groupBy } from '../core/graph.ts';
 import type { Owned, OwnershipModel } from '../core/log/fold.ts';
 import type { Identified } from '../core/steps/action-spec.ts';
 import type { LiveGrant } from '../core/steps/authoritative-grants.ts';
@@ -211,7 +210,7 @@ export function uncoveredGrant(
 
 /** Splits unrecorded grants into the findings, and those that have a reason to be left out. */
 export function leftOutGrants(all: readonly UncoveredGrant[], reasonOf: (grant: UncoveredGrant) => string | null) {
-  const groups = groupBy(all, reasonOf);
+  const groups = Map.groupBy(all, reasonOf);
   const leftOut = [...groups].flatMap(([why, own]) => (why === null ? [] : { why, what: own.map(({ urn }) => urn) }));
   return { grants: groups.get(null) ?? [], leftOut };
 }
@@ -249,7 +248,7 @@ export function uncheckedUsers(
 }
 
 export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {
-  const leftOut = groupBy(
+  const leftOut = Map.groupBy(
     searches.flatMap((one) => one.leftOut),
     ({ why }) => why,
   );

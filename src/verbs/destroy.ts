@@ -1,7 +1,6 @@
 import { editInWords } from '../core/advised-edits.ts';
 import { advice, type Hint, infra, mention, SOME_URN, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { groupBy } from '../core/graph.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { type Phrase, phrase, phraseSentence } from '../core/steps/reason-phrases.ts';
 import { isOfNoetl, playbooksIn, type Step } from '../core/steps/step.ts';
@@ -95,7 +94,7 @@ async function ensuredResources(planning: Planning, ownership: Ownership): Promi
 function repeatedGrants(ensured: Teardowns): ReadonlyMap<Step, Phrase> {
   const grants = [...ensured.values()].filter(({ item, urn }) => item.spec.isGrant === true && urn !== null);
   const repeats = new Map<Step, Phrase>();
-  for (const same of groupBy(grants, ({ urn }) => urn).values()) {
+  for (const same of Map.groupBy(grants, ({ urn }) => urn).values()) {
     const steps = same.map(({ item }) => item.step);
     const acting = steps.find(({ protect }) => protect === true) ?? steps[0];
     for (const step of steps.filter((one) => one !== acting))

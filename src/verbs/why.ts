@@ -4,7 +4,7 @@ import { onePerDetail } from '../core/diagnostics.ts';
 import type { Access, AccessReport } from '../core/documents/access-report.ts';
 import { type FoundGrants, type UncoveredGrant, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf, NO_LOG } from '../core/documents/unchecked-reasons.ts';
-import { compareText, groupBy } from '../core/graph.ts';
+import { compareText } from '../core/graph.ts';
 import { claimsOn, type Owned, type OwnershipModel } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import { objectOf } from '../core/values/value.ts';
@@ -127,7 +127,7 @@ function reachedFrom(member: string, all: readonly Held[], aliases: readonly Ali
   const ofHolders = all.flatMap(({ otherHolders = [], ...held }) =>
     [held.holder, ...otherHolders].map((holder) => ({ ...held, holder })),
   );
-  const byHolder = groupBy(ofHolders, ({ holder }) => holder.toLowerCase());
+  const byHolder = Map.groupBy(ofHolders, ({ holder }) => holder.toLowerCase());
   const ways = new Map<string, readonly string[]>([[member.toLowerCase(), []]]);
   const reached: Access[] = [];
   // A Map's iterator also visits the entries that are added during the loop.

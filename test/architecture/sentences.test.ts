@@ -15,7 +15,7 @@ const ON_PURPOSE = [
   'src/library/hints/next-command.ts: completed is no string',
   'src/library/playbooks/load-joined-stacks.ts: one is no string',
   'src/library/playbooks/load-playbook.ts: found is no string',
-  'src/providers/kit/build-change.ts: a sentence is no key: groupBy(keys, (key) => hindrances?.[key] ?? IMMUTABLE)',
+  'src/providers/kit/build-change.ts: a sentence is no key: Map.groupBy(keys, (key) => hindrances?.[key] ?? IMMUTABLE)',
   'src/views/human/step-groups.ts: [container, fields, step.stack, remarks] is no string',
   'src/views/human/step-groups.ts: [fields, step.stack, details, diagnostics, sequel] is no string',
 ];
@@ -46,12 +46,11 @@ const EXAMPLES: readonly (readonly [code: string, mistakes: readonly string[]])[
   ['new Set([why.detail])', ['a sentence is no key: new Set([why.detail])']],
   ['new Map([[why.detail, why]])', ['a sentence is no key: new Map([[why.detail, why]])']],
   ['new Map([[stack, why.detail]])', []],
-  ['groupBy([why], (one) => one.detail)', ['a sentence is no key: groupBy([why], (one) => one.detail)']],
+  ['Map.groupBy([why], (one) => one.detail)', ['a sentence is no key: Map.groupBy([why], (one) => one.detail)']],
 ];
 const EXAMPLES_FILE = resolve('src/examples.ts');
 const EXAMPLES_TEXT = `
 import { advice, type Hint, hintText, mention, sentence } from './core/command-hints.ts';
-import { groupBy } from './core/graph.ts';
 declare const why: { detail: Hint; hint: Hint | null }, stack: string, urn: string;
 ${EXAMPLES.map(([code]) => `${code.replaceAll('#', '$')};`).join('\n')}`;
 
@@ -121,7 +120,7 @@ function suspectsAt(node: Node): readonly Suspect[] {
   if (!ast.isCallExpression(node) && !ast.isNewExpression(node)) return [];
   const called = node.expression.getText();
   if (/^(String|JSON\.stringify)$/.test(called)) return asText(node.arguments?.slice(0, 1) ?? [], holdsSentence);
-  if (!/^(Set|Map|groupBy)$/.test(called)) return [];
+  if (!/^(Set|Map|Map\.groupBy)$/.test(called)) return [];
   return [{ node, isWrong: isKeyedBySentence, mistake: (code) => `a sentence is no key: ${code}` }];
 }
 

@@ -23,7 +23,7 @@ const [checkout, documents] = [checkedOut(positionals[0]), positionals[1]];
 const documentFiles = documentNames(documents);
 const samples = [...recordedCreates(positionals[2]), ...recordedResources(positionals[3])];
 const definitions = readDefinitions(checkout);
-const { groupBy, idsIn, majorVersion, profileOf, serviceNames, writableCollections } = await loadTables();
+const { idsIn, majorVersion, profileOf, serviceNames, writableCollections } = await loadTables();
 
 /** What each row was read from, for the person who reviews it. */
 const reasons = new Map();
@@ -55,7 +55,7 @@ function rowsOf(service) {
     }),
   );
   const evidence = [...sightingsOf(service, collections), ...providersFields(service, collections)];
-  const ofKinds = [...groupBy(evidence, ({ field }) => kindKey(field))].flatMap(([key, found]) => {
+  const ofKinds = [...Map.groupBy(evidence, ({ field }) => kindKey(field))].flatMap(([key, found]) => {
     const [{ field }] = found;
     if (profileOf(field).outputOnly || field.isOutputOnly) return [];
     const documented = ofTypes.get(typeKey(field));
@@ -72,7 +72,7 @@ function rowsOf(service) {
 /** What Google's description states of each member of a type that a step can write, by `typeKey`. */
 function statedByType(collections) {
   const stated = new Map();
-  for (const [version, ofVersion] of groupBy(collections, (one) => one.version)) {
+  for (const [version, ofVersion] of Map.groupBy(collections, (one) => one.version)) {
     const file = `${ofVersion[0].service}.${version}.json`;
     if (!documentFiles.includes(file)) continue;
     const properties = propertiesIn(readDocument(documents, file), ofVersion[0].api.types);
@@ -127,7 +127,7 @@ function sightingsOf(service, collections) {
 
 function providersFields(service, collections) {
   const ofService = definitions.filter((one) => one.service === service);
-  return [...groupBy(matchesOf(ofService, collections), ({ key }) => key).values()]
+  return [...Map.groupBy(matchesOf(ofService, collections), ({ key }) => key).values()]
     .flatMap(ofOwnVersion)
     .flatMap(({ versions, definition }) =>
       definition.fields.flatMap((one) => {

@@ -18,7 +18,7 @@ const { values, positionals } = commandLine(USAGE, { least: 2, options: ['out'] 
 const [checkout, documents] = [checkedOut(positionals[0]), positionals[1]];
 const documentFiles = documentNames(documents);
 const definitions = readDefinitions(checkout);
-const { descriptionsIn, groupBy, majorVersion, serviceNames, writableCollections } = await loadTables();
+const { descriptionsIn, majorVersion, serviceNames, writableCollections } = await loadTables();
 
 /** The source of each row, for the person who reviews it. */
 const reasons = new Map();
@@ -43,7 +43,7 @@ function rowsOf(service) {
     definitions.filter((one) => one.service === service),
     collections,
   );
-  const validated = [...groupBy(matches, ({ key }) => key)].flatMap(([key, found]) =>
+  const validated = [...Map.groupBy(matches, ({ key }) => key)].flatMap(([key, found]) =>
     validatedLimits(ofOwnVersion(found), descriptionOf).flatMap(({ path, field, limit }) =>
       isDropped(field) ? [] : [[`${key} ${path}`, unstated(limit, statedByKey.get(keyOf(field)) ?? {})]],
     ),
@@ -63,7 +63,7 @@ function unstated(validated, stated) {
 /** Each member of a type that a step can write, by major version and `Type.member`. */
 function describedFields(collections) {
   const described = new Map();
-  for (const [version, ofVersion] of groupBy(collections, (one) => one.version)) {
+  for (const [version, ofVersion] of Map.groupBy(collections, (one) => one.version)) {
     const [{ service, major }] = ofVersion;
     const file = `${service}.${version}.json`;
     if (!documentFiles.includes(file)) continue;

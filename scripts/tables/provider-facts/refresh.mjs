@@ -13,9 +13,9 @@ const USAGE = 'npm run tables:facts -- <checkout of magic-modules> [--out <folde
 const { values, positionals } = commandLine(USAGE, { least: 1, options: ['out'] });
 const definitions = readDefinitions(checkedOut(positionals[0]));
 const source = await loadTables();
-const { groupBy, serviceNames } = source;
+const { serviceNames } = source;
 
-const byService = groupBy(definitions, ({ service }) => service);
+const byService = Map.groupBy(definitions, ({ service }) => service);
 const tables = new Map(
   serviceNames()
     .filter((service) => byService.has(service))
@@ -30,7 +30,7 @@ console.log(`${new Set(sources).size} of ${definitions.length} definitions fit a
 
 function tableOf(service, ofService) {
   const matches = matchesOf(ofService, source.writableCollections(service));
-  const collections = [...groupBy(matches, ({ key }) => key)].map(([key, found]) => {
+  const collections = [...Map.groupBy(matches, ({ key }) => key)].map(([key, found]) => {
     const chosen = ofOwnVersion(found);
     const facts = factsOf(
       chosen[0].versions,

@@ -21,7 +21,6 @@ export function checkedOut(checkout) {
 
 export async function loadTables() {
   const { GENERIC_KINDS, Field, majorVersion, ...others } = await loadSource(`
-    export { groupBy } from './src/core/graph.ts';
     export { GENERIC_KINDS } from './src/providers/google/actions.ts';
     export { descriptionsIn } from './src/providers/google/describe/field-descriptions.ts';
     export { Field } from './src/providers/google/generic/model/field.ts';

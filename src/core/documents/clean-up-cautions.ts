@@ -1,5 +1,4 @@
 // The cautions of a clean-up, in the words that its report and its file share. The lines are not escaped.
-import { groupBy } from '../graph.ts';
 import type { PlainGrant } from './authors-and-unmanaged.ts';
 
 /** The grants on a resource's project or folder, its `home`, by which programs reach its service. */
@@ -16,7 +15,7 @@ export interface UnseenUse {
 export function unseenUseLines(uses: readonly UnseenUse[], hasFile: boolean): readonly string[] {
   if (uses.length === 0) return [];
   const [these, each] = uses.length === 1 ? ['this', 'it'] : ['these', 'each'];
-  const groups = [...groupBy(uses, ({ reach }) => reachLines(reach).join('\n')).values()];
+  const groups = [...Map.groupBy(uses, ({ reach }) => reachLines(reach).join('\n')).values()];
   return [
     '',
     `Programs may use ${these} unseen:`,
@@ -32,7 +31,7 @@ export function unseenUseLines(uses: readonly UnseenUse[], hasFile: boolean): re
 function reachLines(reach: Reach): readonly string[] {
   if (reach.kind === 'unread') return [`The roles that reach the service were not checked: ${reach.why}`];
   if (reach.grants.length === 0) return [`The roles on ${reach.home} give no clue to such programs.`];
-  const accounts = [...groupBy(reach.grants, ({ member }) => member)].map(([member, grants]) => {
+  const accounts = [...Map.groupBy(reach.grants, ({ member }) => member)].map(([member, grants]) => {
     const roles = [...new Set(grants.map(({ role }) => role))].sort();
     return `  ${member.replace(/^serviceAccount:/, '')}: ${roles.join(', ')}`;
   });

@@ -1,6 +1,6 @@
 // The stacks that a pull request changes, as the jobs of `infra ci` hold them. Paths start at the job's folder.
 
-import { closureOf, groupBy } from '../graph.ts';
+import { closureOf } from '../graph.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { PlannedBy, Progress } from './stale-digest.ts';
 
@@ -130,7 +130,7 @@ export function filesSelecting(selection: StackSelection, names: readonly string
   const known = [...selection.stacks, ...(selection.tip?.stacks ?? [])].filter(({ sources }) => sources.length > 0);
   const byName = new Map(known.map((stack): [string, StackFiles] => [stack.name, stack]));
   const reads = [...byName.values()].flatMap((stack) => stack.files.map((file) => ({ stack, file })));
-  const readers = groupBy(reads, ({ file }) => file);
+  const readers = Map.groupBy(reads, ({ file }) => file);
   const edited = new Set(selection.stacks.flatMap(({ reason }) => (reason && 'path' in reason ? reason.path : [])));
   const chosen: string[] = [];
   const wanted = names.flatMap((name) => byName.get(name) ?? []);

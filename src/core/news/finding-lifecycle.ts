@@ -2,7 +2,6 @@
 
 import { namesDeletedMember } from '../changes/deleted-members.ts';
 import type { Author, OrphanDanger, ResourceUser } from '../documents/authors-and-unmanaged.ts';
-import { groupBy } from '../graph.ts';
 import type { ExecutionId } from '../log/facts.ts';
 import { shortHash } from './findings.ts';
 
@@ -142,7 +141,7 @@ export function livesOf(
   const begun = night.findings.filter((one) => !one.isOfDeletedMember && addsTo(earlierOf(one), one));
   const changed = unitsOf([...begun, ...ended.map(({ finding }) => finding)]);
   const running = unitsOf(night.findings.filter(({ isOfRunningApply }) => isOfRunningApply));
-  const told = groupBy(known, unitOf);
+  const told = Map.groupBy(known, unitOf);
   // The apply may store somebody else's change too, and then no later night would find it.
   const isUrgent = (one: FoundTonight) => !mayWait(waitMark(one)) || hasUntoldAuthor(one, told.get(unitOf(one)));
   const urgent = unitsOf(night.findings.filter((one) => running.has(unitOf(one)) && isUrgent(one)));

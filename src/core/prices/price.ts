@@ -1,7 +1,7 @@
 // The prices that reports have, and their sums.
 
 import type { Printed, price, prices } from '../documents/schemas/parts.ts';
-import { compareText, groupBy } from '../graph.ts';
+import { compareText } from '../graph.ts';
 
 /** The members beyond the schema's are not part of the JSON. */
 export interface Price extends Printed<typeof price> {
@@ -33,7 +33,7 @@ export function countedPrices(entries: readonly PricedEntry[]): readonly Price[]
 
 /** One sum for each currency. */
 export function sumPrices(all: readonly Price[]): readonly PriceSum[] {
-  const byCurrency = [...groupBy(all, ({ currency }) => currency)].sort(([a], [b]) => compareText(a, b));
+  const byCurrency = [...Map.groupBy(all, ({ currency }) => currency)].sort(([a], [b]) => compareText(a, b));
   return byCurrency.map(([currency, same]) => {
     const sumOf = (key: 'monthly' | 'monthly_before') => roundedSum(same.map((one) => one[key] ?? 0));
     const priced = same.filter(({ unpriced }) => unpriced.length === 0).length;

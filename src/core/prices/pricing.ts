@@ -1,7 +1,6 @@
 // Prices the resources of a report: runs their formulas on both sides of a change, and looks the units up.
 
 import { type Day, dayAt } from '../expiry.ts';
-import { groupBy } from '../graph.ts';
 import { jsonEquals } from '../values/value.ts';
 import type { Formula, PriceCatalogue, PriceCatalogues, PriceTable } from './catalogue.ts';
 import { isUnlisted, orIfUntold, type Part, unpricedPart } from './formula.ts';
@@ -24,7 +23,7 @@ export async function priceSubjects(
   subjects: readonly PriceSubject[],
   now: number,
 ): Promise<ReadonlyMap<PriceSubject, Priced>> {
-  const clouds = [...groupBy(subjects, ({ provider }) => provider)].map(async ([provider, own]) => {
+  const clouds = [...Map.groupBy(subjects, ({ provider }) => provider)].map(async ([provider, own]) => {
     const catalogue = own.some(({ change }) => change !== null) ? await catalogues?.(provider) : null;
     return catalogue ? await priceOnCloud(catalogue, own, dayAt(now)) : [];
   });
@@ -36,7 +35,7 @@ async function priceOnCloud(catalogue: PriceCatalogue, subjects: readonly PriceS
   const reported = subjects.filter(({ change }) => change !== null);
   const priced: (readonly [PriceSubject, Priced])[] = [];
   let table: PriceTable | undefined;
-  for (const [kind, same] of groupBy(reported, ({ kind }) => kind)) {
+  for (const [kind, same] of Map.groupBy(reported, ({ kind }) => kind)) {
     const billing = await catalogue.billingOf(kind);
     if (billing === 'free' || billing === 'by use') continue;
     for (const subject of same) {

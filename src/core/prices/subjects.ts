@@ -1,7 +1,7 @@
 // The resources that a run knows, as formulas see them. Each thing counts once, so a formula asks for its neighbours.
 
 import type { Day } from '../expiry.ts';
-import { append, groupBy } from '../graph.ts';
+import { append } from '../graph.ts';
 import { hideLike } from '../secrets/secret-keys.ts';
 import type { Identified } from '../steps/action-spec.ts';
 import { unknownTest } from '../values/placeholders.ts';
@@ -64,7 +64,7 @@ export class Neighbourhood {
   constructor(catalogue: PriceCatalogue, subjects: readonly PriceSubject[], today: Day) {
     this.#today = today;
     this.#catalogue = catalogue;
-    this.#byKind = groupBy(subjects, ({ kind }) => kind);
+    this.#byKind = Map.groupBy(subjects, ({ kind }) => kind);
   }
 
   /** Undefined if it does not exist on that side. */

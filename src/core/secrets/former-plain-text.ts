@@ -1,7 +1,6 @@
 // Hides the values that the log has in clear and that are secret now. A run with the playbook redacts them when it reads
 // the fact, so that no report prints them. Its apply records the fact again without them.
 
-import { groupBy } from '../graph.ts';
 import type { Owned, OwnershipModel } from '../log/fold.ts';
 import { localAddress, type Step } from '../steps/step.ts';
 import { dottedPath, eachLeaf, type Keys, mapLeaves, memberAt } from '../value-paths.ts';
@@ -72,8 +71,8 @@ class MoveFinder {
 
   constructor(steps: readonly Step[]) {
     const ensuring = steps.filter(({ action }) => action.endsWith('.ensure'));
-    this.#byName = groupBy(ensuring, ({ input }) => textAt(input, 'name'));
-    this.#byAddress = groupBy(ensuring, localAddress);
+    this.#byName = Map.groupBy(ensuring, ({ input }) => textAt(input, 'name'));
+    this.#byAddress = Map.groupBy(ensuring, localAddress);
     this.#stores = new Set(steps.flatMap(({ action, address }) => (mentionsSecret(action) ? address : [])));
     for (const secret of steps.flatMap(({ secrets }) => [...(secrets?.values() ?? [])]))
       if (secret.refs.length === 0) eachLeaf(secret.reveal() ?? [], (leaf) => this.#secrets.push(String(leaf).trim()));

@@ -1,7 +1,6 @@
 // Rows of releases up to 0.16.0 have the value of a secret result under `@sources`, like that of a public one. No
 // command prints such a value. A plan keeps it in memory, to compare it once.
 
-import { groupBy } from '../graph.ts';
 import type { Owned } from '../log/fold.ts';
 import { localAddress, type Step } from '../steps/step.ts';
 import { isJsonObject, type Json, jsonEquals, lazily } from '../values/value.ts';
@@ -22,7 +21,7 @@ export function hideSourceValues(value: Json): Json {
 
 /** Returns a function that hides an entry's source values, except those that its step still takes as public. */
 export function sourceHider(steps: readonly Step[]) {
-  const byAddress = lazily(() => groupBy(steps, localAddress));
+  const byAddress = lazily(() => Map.groupBy(steps, localAddress));
   return <T extends Pick<Owned, 'step' | 'lastDesired' | 'memory' | 'loggedSources'>>(owned: T): T => {
     const { lastDesired: applied, memory, loggedSources = () => storedSources(applied) } = owned;
     if (!isJsonObject(applied) || !hasSources(applied)) return owned;

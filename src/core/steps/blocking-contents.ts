@@ -1,6 +1,5 @@
 import { distinctHints, type Hint, joinHints } from '../command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../diagnostics.ts';
-import { groupBy } from '../graph.ts';
 
 /** Something inside a resource, or using it, that makes the cloud refuse to delete that resource. */
 export interface Occupant {
@@ -22,7 +21,7 @@ export interface Occupant {
  * `IN_USE`, which names the users. A plan and a refused apply use the same words.
  */
 export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
-  return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
+  return [...Map.groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
     const names = shortList([...new Set(group.map(({ name }) => name))]);
     const precious = group.filter(({ mustSurvive }) => mustSurvive);
     const hint = joinHints(distinctHints((precious.length > 0 ? precious : group).map(({ remedy }) => remedy)), ' ');

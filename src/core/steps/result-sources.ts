@@ -1,5 +1,4 @@
 // Says whose results a value was made from. The results are plain strings by then, so this travels beside the value.
-import { groupBy } from '../graph.ts';
 import { isMap, referencesIn, type Value } from '../values/value.ts';
 
 type Keys = readonly (string | number)[];
@@ -43,7 +42,8 @@ export function joinSources(list: readonly Sources[]): Sources {
   const entries = all.flatMap(({ members = [] }) => [...members]);
   if (entries.length === 0) return { steps, urns };
   const members = new Map<string, Sources>();
-  for (const [key, same] of groupBy(entries, ([key]) => key)) members.set(key, joinSources(same.map(([, one]) => one)));
+  for (const [key, same] of Map.groupBy(entries, ([key]) => key))
+    members.set(key, joinSources(same.map(([, one]) => one)));
   return { steps, urns, members };
 }
 

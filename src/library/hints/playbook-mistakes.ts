@@ -1,7 +1,6 @@
 // Looks at all the errors of a run together, so that each mistake stands once, with the best hint for it.
 import { advice, type Hint, hintText, linesToPaste } from '../../core/command-hints.ts';
 import { type Diagnostic, inOwnFile, isError, problemKey } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { nearest } from '../../core/text/did-you-mean.ts';
 import { explanationOf, terraformHint } from '../wiring/catalogues.ts';
 import { CLOUDS, cloudOf } from '../wiring/registry.ts';
@@ -25,7 +24,7 @@ const SUFFIXES = ['id', 'ids', 'dependency'];
 
 export async function explainMistakes(all: readonly Diagnostic[]): Promise<readonly Diagnostic[]> {
   const hinted = await Promise.all(withoutRepeats(all).map(withOurWord));
-  const strays = groupBy(
+  const strays = Map.groupBy(
     all.filter((one) => isError(one) && one.inPlaybook?.strayKey),
     stepOf,
   );
@@ -37,7 +36,7 @@ export async function explainMistakes(all: readonly Diagnostic[]): Promise<reado
     return [stepOf(found), ''].some((step) => strays.get(step)?.some((stray) => standsFor(stray, found)));
   };
   const [examples, shown] = [new Map<Diagnostic, Diagnostic>(), new Set<string>()];
-  for (const [action, [last]] of groupBy([...foreign.values()], actionOf))
+  for (const [action, [last]] of Map.groupBy([...foreign.values()], actionOf))
     if (last !== undefined) examples.set(last, { ...last, hint: await withExample(last.hint, action, shown) });
   return hinted.filter((one) => !follows(one)).map((one) => examples.get(one) ?? one);
 }
@@ -63,7 +62,7 @@ function withoutRepeats(all: readonly Diagnostic[]): readonly Diagnostic[] {
     const isOfText = usedAt !== undefined || inPlaybook?.strayKey !== undefined || inPlaybook?.missing !== undefined;
     return isOfText ? `${problemKey(found)} ${file}:${line}:${column}` : found;
   };
-  return [...groupBy(all, keyOf).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(all, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }
 
 /** Names our word wherever a playbook has one of Terraform's. The importer's rules load only for such an error. */
@@ -104,7 +103,7 @@ function foreignInputs(all: readonly Diagnostic[]): ReadonlyMap<string, Diagnost
   const hasOwnInputs = (action: string) => CLOUDS[cloudOf(action)].descriptions.hasOwnInputs;
   const unknown = all.filter((one) => isError(one) && hasOwnInputs(actionOf(one)) && actionOf(one).endsWith('.ensure'));
   const foreign = new Map<string, Diagnostic>();
-  for (const [step, errors] of groupBy(unknown, stepOf)) {
+  for (const [step, errors] of Map.groupBy(unknown, stepOf)) {
     const last = errors.at(-1);
     if (last && (errors.length > 1 || last.inPlaybook?.strayKey?.inner.length)) foreign.set(step, last);
   }

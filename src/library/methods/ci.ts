@@ -7,7 +7,6 @@ import type {
   StackSelection,
   TipStack,
 } from '../../core/documents/stack-selection.ts';
-import { groupBy } from '../../core/graph.ts';
 import { display, isKnown, jsonEquals } from '../../core/values/value.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
@@ -164,7 +163,7 @@ function tipStacks(tip: Checkout, compared: readonly ComparedStack[]): readonly 
 /** A stack whose environment is gone, or that had none, may have no job left. So every job names it. */
 function removedStacks(base: Checkout | null, stacks: readonly ComparedStack[]): readonly string[] {
   const kept = new Set(stacks.map(({ name }) => name));
-  const ofEnvironment = groupBy(stacks, ({ environment }) => environment);
+  const ofEnvironment = Map.groupBy(stacks, ({ environment }) => environment);
   const isOfOtherJob = (environment: string | null) =>
     environment !== null && ofEnvironment.get(environment)?.every(({ isOfJob }) => !isOfJob);
   return [...(base?.stacks ?? [])].flatMap(([name, { environment }]) =>

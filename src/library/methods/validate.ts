@@ -3,7 +3,6 @@
 import { hintText } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnosticsOf, isError, problemKey } from '../../core/diagnostics.ts';
 import type { ValidateReport } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import { isPattern, orderOfStacks } from '../../playbook/config/stacks.ts';
@@ -126,5 +125,5 @@ function isFinding({ severity, code }: Diagnostic): boolean {
 function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const keyOf = ({ code, source, detail, inPlaybook }: Diagnostic) =>
     JSON.stringify([code, source, inPlaybook?.detailInAnyStack ?? hintText(detail)]);
-  return [...groupBy(diagnostics, keyOf).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(diagnostics, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }

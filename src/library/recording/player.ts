@@ -1,5 +1,4 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { canonicalJson, type Json, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import type { Tape, TapedRead } from '../../providers/record-replay.ts';
@@ -14,7 +13,7 @@ export class Player implements Tape {
   readonly #restore: (recorded: Json) => Json;
 
   constructor(exchanges: readonly Exchange[], steps: readonly Step[]) {
-    this.#exchanges = groupBy(exchanges, ({ request }) => keyOf(request));
+    this.#exchanges = Map.groupBy(exchanges, ({ request }) => keyOf(request));
     this.#restore = restorer(steps);
   }
 

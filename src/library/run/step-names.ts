@@ -2,7 +2,7 @@
 
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
-import { append, groupBy } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 import { hasValues } from '../../core/log/fact-changes.ts';
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -147,7 +147,7 @@ export class StepNames implements KnownSteps {
   }
 
   #stepsLike(address: string): readonly StepUrn[] {
-    this.#namesakes ??= groupBy(this.#allSteps(), (one) => outermostName(one.address));
+    this.#namesakes ??= Map.groupBy(this.#allSteps(), (one) => outermostName(one.address));
     return this.#namesakes.get(outermostName(address)) ?? [];
   }
 

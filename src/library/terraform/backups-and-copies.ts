@@ -1,5 +1,5 @@
 // Tells the backups of a state from the states that began as a copy of it. Both have its lineage.
-import { append, groupBy } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 
 export interface Version {
   readonly name: string;
@@ -12,7 +12,7 @@ export interface Version {
 
 /** Maps each state that does not count to the identical or newer one that stands for it. */
 export function copiesAmong(states: readonly Version[]): ReadonlyMap<Version, Version> {
-  const families = [...groupBy(states, ({ lineage }) => lineage)];
+  const families = [...Map.groupBy(states, ({ lineage }) => lineage)];
   return new Map(families.flatMap(([lineage, family]) => (lineage === null ? [] : [...copiesIn(family)])));
 }
 
@@ -20,7 +20,7 @@ function* copiesIn(family: readonly Version[]): Generator<readonly [Version, Ver
   const newestFirst = family.toSorted((a, b) => b.serial - a.serial);
   const empty = newestFirst.find(({ resources }) => resources.size === 0);
   const [byHash, newerHolders] = [new Map<string, Version>(), new Map<string, Version[]>()];
-  for (const [serial, peers] of groupBy(newestFirst, (state) => state.serial)) {
+  for (const [serial, peers] of Map.groupBy(newestFirst, (state) => state.serial)) {
     for (const state of peers) {
       const newer = empty && empty.serial > serial ? empty : holderOfMost([...state.resources], newerHolders);
       const original = newer ?? byHash.get(state.hash);

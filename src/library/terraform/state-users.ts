@@ -1,6 +1,5 @@
 // A state's instances as users of unmanaged resources.
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
-import { groupBy } from '../../core/graph.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { type JsonObject, omit } from '../../core/values/value.ts';
@@ -29,7 +28,7 @@ export function stateUsers(
   { claims, unconvertedFields }: StateClaims,
   all: readonly InstanceTexts[],
 ): readonly StateUser[] {
-  const byAddress = groupBy(claims, ({ place }) => place.address);
+  const byAddress = Map.groupBy(claims, ({ place }) => place.address);
   const inPart = new Set(unconvertedFields.map(({ place }) => place.address));
   return all.flatMap<StateUser>(({ address, texts }) => {
     const converted = byAddress.get(address)?.map(({ owned, stored, isOfParent }) => {

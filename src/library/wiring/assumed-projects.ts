@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { EmulatorSeed, ProjectSeed } from '../../emulator/google/options.ts';
@@ -26,7 +25,7 @@ interface Use {
  * Such a project has billing and the APIs that its steps need, unless a step sees to that.
  */
 export function assumedBy(steps: readonly Step[], roots: EmulatorSeed): EmulatorSeed {
-  const uses = groupBy(usesIn(steps), ({ place }) => place);
+  const uses = Map.groupBy(usesIn(steps), ({ place }) => place);
   const places = [...uses].filter(([, own]) => mustExist(own));
   const idsOf = (kind: string) => places.flatMap(([place]) => (place.startsWith(kind) ? place.slice(kind.length) : []));
   const folders = idsOf('folders/').filter((id) => /^\d+$/.test(id));

@@ -3,7 +3,6 @@
 import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { orNull } from '../../core/values/value.ts';
 import { HttpClient, type Trouble } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
@@ -34,7 +33,7 @@ export async function withDescriptions<T>({ host, warn }: DocsRequest, build: (d
   const loading = [...apis].map(async ([name, api]) => ({ name, ...(await load(host, http, api)) }));
   const loaded = await Promise.all(loading).finally(() => http.close());
   const failed = loaded.filter((one) => 'text' in one);
-  for (const [cause, same] of groupBy(failed, ({ text }) => text)) {
+  for (const [cause, same] of Map.groupBy(failed, ({ text }) => text)) {
     const detail = `The fields of ${same.map(({ name }) => name).join(', ')} have no descriptions: ${cause}.`;
     warn(diagnostic('DOCS_UNAVAILABLE', detail, { hint: same[0]?.hint ?? null }));
   }

@@ -1,6 +1,5 @@
 import { CLOUD_NAMES, cloudOfAuth, isCloudName, VOCABULARIES } from '../../core/cloud-names.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { allServicesAt } from '../../core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec, Step } from '../../core/steps/step.ts';
@@ -164,7 +163,7 @@ export function targetOf({ flags, catalogues }: Caller, playbooks: readonly Load
 }
 
 function mostCommon<Key extends keyof Step>(steps: readonly { readonly step: Step }[], key: Key): Step[Key] | null {
-  const groups = groupBy(steps, ({ step }) => JSON.stringify(step[key]));
+  const groups = Map.groupBy(steps, ({ step }) => JSON.stringify(step[key]));
   const [largest] = [...groups.values()].sort((a, b) => b.length - a.length);
   return largest?.[0]?.step[key] ?? null;
 }

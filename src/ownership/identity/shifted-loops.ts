@@ -1,7 +1,6 @@
 // Where a URN comes from the step's address, a loop's element without a key is identified by its position. Removing `a`
 // from `[a, b]` then moves `b` to position 0, which owns the resource of `a`. This file tells that from an edit.
 import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, type JsonObject, objectOf, onceWeakly, type ValueObject } from '../../core/values/value.ts';
@@ -25,7 +24,7 @@ export function loopOf({ stack, spec, step }: LinkedStep): string {
 }
 
 const ownedByLoop = onceWeakly(({ model }: Ownership) =>
-  groupBy([...model.owned.values()], ({ stack, resourceType, step }) => loopKey(stack, resourceType, step ?? '')),
+  Map.groupBy([...model.owned.values()], ({ stack, resourceType, step }) => loopKey(stack, resourceType, step ?? '')),
 );
 
 /** The owned resources of all positions in the step's loop. */
@@ -69,7 +68,7 @@ export function shiftsAmong(elements: readonly LoopElement[], ownership: Ownersh
   const records = ownedInLoop(first, ownership).flatMap((owned) =>
     identitiesOf(first, objectOf(owned.lastDesired)).map((identity) => ({ identity, owned })),
   );
-  const byIdentity = groupBy(records, ({ identity }) => identity);
+  const byIdentity = Map.groupBy(records, ({ identity }) => identity);
   const byUrn = new Map(elements.map(({ item }) => [item.declaration.urn, item]));
   const errors = new Map<string, Diagnostic>();
   for (const { item, values } of elements) {

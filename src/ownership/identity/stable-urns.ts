@@ -1,6 +1,5 @@
 // The URN of some resources has fields that can change: a group's display name, a membership's roles. Such a resource
 // keeps the URN that it was first applied under, so that an edit is an update and not a new resource.
-import { groupBy } from '../../core/graph.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { lazily, objectOf } from '../../core/values/value.ts';
@@ -88,13 +87,13 @@ class UrnChooser {
   constructor({ ownership, open }: Logged, steps: readonly Identified[]) {
     this.#ownership = ownership;
     this.#creating = open.flatMap(({ intent }) => (intent.operation === 'create' ? intent.provider_fact : []));
-    this.#byUnique = groupBy(steps, ({ unique }) => unique);
-    this.#byUrn = groupBy(steps, ({ urn }) => urn);
+    this.#byUnique = Map.groupBy(steps, ({ unique }) => unique);
+    this.#byUrn = Map.groupBy(steps, ({ urn }) => urn);
   }
 
-  readonly #owned = lazily(() => groupBy([...this.#ownership.model.owned.values()], (one) => this.#uniqueOf(one)));
+  readonly #owned = lazily(() => Map.groupBy([...this.#ownership.model.owned.values()], (one) => this.#uniqueOf(one)));
   readonly #deleted = lazily(() =>
-    groupBy([...this.#ownership.model.tombstones.values()], (one) => this.#uniqueOf(one)),
+    Map.groupBy([...this.#ownership.model.tombstones.values()], (one) => this.#uniqueOf(one)),
   );
 
   #uniqueOf(one: Owned | ProviderFact): string | null {

@@ -10,7 +10,7 @@
 //   plan a.yaml b.yaml --prune                             The match does not count, because the run reads `store`
 //                                                          itself. The read blocks the step, which holds the delete.
 
-import { append, groupBy } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
@@ -171,7 +171,7 @@ export class StepMatcher {
   });
 
   readonly #untied = lazily(() =>
-    groupBy(
+    Map.groupBy(
       this.#placed().filter((item) => !this.#isTied(item)),
       ({ spec }) => spec.resourceType,
     ),
@@ -320,7 +320,7 @@ export class StepMatcher {
   );
 
   readonly #claimsByStep = lazily(() =>
-    groupBy([...this.#ownership.model.owned.values()].flatMap(claimsOn), ({ step }) => step),
+    Map.groupBy([...this.#ownership.model.owned.values()].flatMap(claimsOn), ({ step }) => step),
   );
 
   #refersToNewResource(value: Value): boolean {

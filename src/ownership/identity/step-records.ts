@@ -1,6 +1,5 @@
 // The log's entries under one step's address. A step may have several: a resource that it no longer means stays owned,
 // as a leftover, until it is pruned.
-import { groupBy } from '../../core/graph.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
@@ -20,9 +19,11 @@ const runOf = ({ lastExecutionId }: Owned) => Number(lastExecutionId);
 const turnOf = ({ memory }: Owned | ProviderFact) => Number(memory?.turn) || 0;
 
 const ownedByStep = onceWeakly(({ model }: Ownership) =>
-  groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
+  Map.groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
 );
-const endedByStep = onceWeakly(({ model }: Ownership) => groupBy([...model.tombstones.values()], ({ step }) => step));
+const endedByStep = onceWeakly(({ model }: Ownership) =>
+  Map.groupBy([...model.tombstones.values()], ({ step }) => step),
+);
 
 /** The owned resource that the step has recorded last under its address, whatever the step declares now. */
 export function lastRecordOf(item: Recorder, ownership: Ownership): Owned | undefined {

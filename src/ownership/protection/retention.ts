@@ -1,4 +1,4 @@
-import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { append, closureOf } from '../../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
 import type { ResourceTraits } from '../../core/steps/action-spec.ts';
 import { mentions, type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
@@ -345,7 +345,7 @@ class DeletionRules {
     const { graph, staying: { keepers = [], users = [], leftovers = [], excluded = [] } = {} } = this.#deletion;
     const { reasons } = this.retention;
     const needs = (placed: Placed) => graph.usedBy(placed, KEPT_NEEDS);
-    const standing = groupBy(keepers, (one) => one.standing);
+    const standing = Map.groupBy(keepers, (one) => one.standing);
     for (const { resource, name } of standing.get('outdated') ?? [])
       this.retention.keepNeeded(graph.usedBy(resource, [...RUNS_ON, 'dependency']), name, resource);
     for (const { resource } of standing.get('declared') ?? []) {
@@ -368,7 +368,7 @@ class DeletionRules {
   }
 
   keepIngressOfOldMachines(): void {
-    const standing = groupBy(this.#deletion.staying?.keepers ?? [], (one) => one.standing);
+    const standing = Map.groupBy(this.#deletion.staying?.keepers ?? [], (one) => one.standing);
     for (const group of standing.get('outdated') ?? []) {
       const rules = needsOfOldMachines(this.#deletion, 'ingress', group, standing.get('declared') ?? []);
       this.retention.keepNeeded(rules, group.name, group.resource);

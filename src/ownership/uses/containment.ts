@@ -1,4 +1,4 @@
-import { closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
+import { closureOf, type Edges, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Identified } from '../../core/steps/action-spec.ts';
 import { objectOf, omit, once } from '../../core/values/value.ts';
@@ -130,7 +130,7 @@ export function referencesAmong(
   ownership: Ownership,
   resources: readonly (Placed & Identified)[],
 ): (user: Placed) => readonly ResourceKey[] {
-  const byProvider = groupBy(resources, ({ provider }) => provider);
+  const byProvider = Map.groupBy(resources, ({ provider }) => provider);
   const finderOf = once((provider) =>
     ownership.catalogues.get(provider)?.uses.usesAmong(byProvider.get(provider) ?? []),
   );

@@ -1,5 +1,5 @@
 // Finds the steps of a plan by which a member gains access, itself or through its groups.
-import { closureOf, groupBy } from '../../core/graph.ts';
+import { closureOf } from '../../core/graph.ts';
 import { type Access, accessBeyond, accessKey, possibleMembers, typedMember } from '../../core/steps/member-access.ts';
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { isUnknown, objectOf, once, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
@@ -52,7 +52,7 @@ export class Gains {
     const all = [...declared, ...deferred.flatMap((step) => this.#deferredBy(step)), ...this.#ownedOutsideRun()];
     const ofGroups = all.filter(({ sort }) => sort === 'group');
     const ofMembers = all.flatMap((held) => possibleMembers(held).map((member) => ({ ...held, member })));
-    this.#byMember = new Map([...groupBy(ofMembers, ({ member }) => member), [ANY_GROUP, ofGroups]]);
+    this.#byMember = new Map([...Map.groupBy(ofMembers, ({ member }) => member), [ANY_GROUP, ofGroups]]);
     this.#late = all.filter((held) => held.gain !== undefined && held.mayBeFor !== undefined);
   }
 

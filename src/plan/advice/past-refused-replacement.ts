@@ -27,7 +27,6 @@ import {
   sentence,
 } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
@@ -229,7 +228,7 @@ function renameHint(context: PlanContext, run: StepRun): Hint {
   // Replacing a secret's version or a database's part would delete it from the old store, which is meant to stay.
   const others = run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret') ? [] : [...prepared.declared.values()];
   const tied = others.flatMap((item) => wayToFollow(item, run) ?? []);
-  const replacing = joinHints([...groupBy(tied, ({ way }) => way).values()].map(wordFollowers), '');
+  const replacing = joinHints([...Map.groupBy(tied, ({ way }) => way).values()].map(wordFollowers), '');
   const stays = oldQueueStays(context, run);
   const fate =
     stays !== '' || isProtected(protectionOfStep(run))

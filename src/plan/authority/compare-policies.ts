@@ -1,7 +1,6 @@
 // Compares live IAM policies with the authoritative steps that cover them. Both `plan` and `drift` use this comparison.
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
-import { groupBy } from '../../core/graph.ts';
 import { type LiveGrant, namesNobody, type PolicySurvey } from '../../core/steps/authoritative-grants.ts';
 import { display, type JsonObject } from '../../core/values/value.ts';
 import type { ReadSession } from '../../providers/lifecycle-provider.ts';
@@ -43,7 +42,7 @@ function reviewBy<Instance extends Covering>(
 ): Promise<readonly PolicyReview<Instance>[]> {
   // The elements of a step's loop may differ in each of these values. Only elements that agree in all of them share a
   // review.
-  const groups = groupBy(all, ({ item, target }) => {
+  const groups = Map.groupBy(all, ({ item, target }) => {
     const { stack, reconcile, held, step } = item;
     return JSON.stringify([
       fullStepName(item),
@@ -107,7 +106,7 @@ export function keptIn(
     }),
     ...(survey.kind === 'read' && covers({}) ? survey.settings : []),
   ]);
-  return [...groupBy(entries, ({ kept }) => kept)].map(([why, own]) => ({
+  return [...Map.groupBy(entries, ({ kept }) => kept)].map(([why, own]) => ({
     why,
     what: [...new Set(own.map(({ text }) => text))],
   }));

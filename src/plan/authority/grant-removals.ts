@@ -3,7 +3,7 @@
 
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { grantText, type LiveGrant } from '../../core/steps/authoritative-grants.ts';
 import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
@@ -98,7 +98,7 @@ export function removalSteps(context: PlanContext, authorities: Authorities, own
 /** The steps that add a member in this run, by their group. */
 function joiningByGroup(own: readonly StepRun[]) {
   const joins = (run: StepRun) => run.ownership.hasTrait(run.item.spec, 'membership') && run.change === 'create';
-  return groupBy(own.filter(joins).filter(hasPendingWrite), ({ item, desired }) => holderOf(item, desired));
+  return Map.groupBy(own.filter(joins).filter(hasPendingWrite), ({ item, desired }) => holderOf(item, desired));
 }
 
 /** Orders a member's removal after the group's new members, because the caller may have its access through that one. */
@@ -131,7 +131,7 @@ function loggedGrants({ ownership, openIntents }: PlanContext): LoggedGrants {
       const desired = { resource: String(membership.group), role: 'MEMBER', member: String(membership.member) };
       return { urn, desired, membership: { resourceType, fields, group: null } };
     });
-  return groupBy(grants, ({ desired }) => textAt(desired, 'resource'));
+  return Map.groupBy(grants, ({ desired }) => textAt(desired, 'resource'));
 }
 
 /** The grants to remove from one policy: the undeclared live ones, and logged ones that are gone already. */

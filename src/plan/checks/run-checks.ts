@@ -1,7 +1,6 @@
 // Runs the checks of table.ts over a step's writes.
 
 import { type Diagnostic, hasErrors, isError, problemKey } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { PlanContext } from '../context.ts';
 import { block, remark } from '../decide/set-decision.ts';
 import { type Edge, withEdges } from '../graph/edges.ts';
@@ -70,6 +69,6 @@ function findingsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
  */
 function objectionsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
   const all = findingsIn(judgements.filter(({ findings }) => hasErrors(findings)));
-  const alike = groupBy(all, problemKey);
+  const alike = Map.groupBy(all, problemKey);
   return [...alike.values()].flatMap((same) => same.findLast(isError) ?? same.slice(-1));
 }

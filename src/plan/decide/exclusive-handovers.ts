@@ -5,7 +5,7 @@ import { editOfStep, PUT_STEP_BACK } from '../../core/advised-edits.ts';
 import { advice, type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { append, closureOf } from '../../core/graph.ts';
 import { reasonSentence } from '../../core/steps/hold-reasons.ts';
 import { isProtected, protectionOf, takesWord, withoutGuard } from '../../ownership/protection/protection.ts';
 import { lift } from '../advice/past-protection.ts';
@@ -155,7 +155,7 @@ function whyLate(giver: StepRun, taker: StepRun, edges: ReturnType<typeof graphO
  */
 function rivalsAmong(takers: readonly StepRun[]) {
   const wishes = takers.flatMap((taker) => taker.wanted.map(({ what }) => ({ taker, what })));
-  return [...groupBy(wishes, ({ what }) => what).values()].flatMap(([first, ...others]) =>
+  return [...Map.groupBy(wishes, ({ what }) => what).values()].flatMap(([first, ...others]) =>
     others.flatMap((one) =>
       first === undefined || first.taker.urn === one.taker.urn ? [] : { ...one, first: first.taker },
     ),

@@ -2,7 +2,6 @@
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, onceWeakly } from '../../core/values/value.ts';
@@ -15,11 +14,11 @@ import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
 
 const claimsByStep = onceWeakly(({ model }: Ownership) =>
-  groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
+  Map.groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
 );
 
 const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
-  groupBy([...declared.values()], ({ declaration }) => declaration.urn),
+  Map.groupBy([...declared.values()], ({ declaration }) => declaration.urn),
 );
 
 /** The resource that the step applied last, if it now means another. */

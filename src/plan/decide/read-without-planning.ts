@@ -1,5 +1,4 @@
 import { causeOf, type Diagnostic, isError } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import type { Observation, Unreadable } from '../../core/steps/action-spec.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -153,7 +152,7 @@ export class LiveSteps {
 
   readonly #loops = lazily(() => {
     const ensures = [...this.#request.prepared.declared.values()].filter(({ spec }) => spec.kind === 'ensure');
-    return groupBy(ensures.filter(isKeptByPosition), loopOf);
+    return Map.groupBy(ensures.filter(isKeptByPosition), loopOf);
   });
 
   readonly #shiftsIn = once(async (loop: string) => {

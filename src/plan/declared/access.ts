@@ -1,7 +1,7 @@
 // Answers "who declares this access?" for prunes, the updates of access lists and authoritative steps.
 
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { append, groupBy } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { asGrant } from '../../core/steps/member-access.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -125,7 +125,7 @@ export async function declaredAccess(request: AccessRequest, reach: Reach): Prom
 /** Returns a function that lists the steps and list entries whose unknown values may turn out to declare a grant. */
 function lateMatcher(late: readonly LateGrant[], entries: readonly LateEntry[]) {
   const lateMembers = late.filter(isMembership);
-  const lateByRole = groupBy(
+  const lateByRole = Map.groupBy(
     late.filter((one) => !isMembership(one)),
     ({ desired: { role } }) => (isUnknown(role) ? null : role),
   );
@@ -165,7 +165,7 @@ function indexSteps(
   const byLog = new Set<string>();
   const unapplied: Giver[] = [];
   const holders: string[] = [];
-  const recorded = groupBy(claims, ({ playbook, step }) => `${playbook}/${step}`);
+  const recorded = Map.groupBy(claims, ({ playbook, step }) => `${playbook}/${step}`);
 
   function addWithoutUrn(giver: Giver): void {
     const { declarer, desired, isComing } = giver;

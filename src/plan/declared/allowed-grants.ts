@@ -1,7 +1,6 @@
 // The grants that an authoritative step allows: those that a step declares, and those that the log gives to another
 // stack or playbook.
 
-import { groupBy } from '../../core/graph.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
 import type { PolicyQuery } from '../../core/steps/authoritative-grants.ts';
 import { displayObject, objectOf, textAt } from '../../core/values/value.ts';
@@ -24,7 +23,7 @@ export interface DeclaredGrants extends DeclaredAccess {
 export async function declaredGrants(request: GrantsRequest, reach: Reach): Promise<DeclaredGrants> {
   const { ownership } = request;
   const declared = await declaredAccess(request, reach);
-  const creating = groupBy(
+  const creating = Map.groupBy(
     request.openIntents.filter(({ intent }) => intent.operation === 'create'),
     ({ intent: { urn, provider_fact: fact } }) =>
       ownership.keyOf(

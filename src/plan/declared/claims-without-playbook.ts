@@ -14,7 +14,6 @@ import {
   sentence,
 } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { isGeneratedName } from '../../core/steps/generated-names.ts';
@@ -63,7 +62,7 @@ export async function unansweredClaims(
   );
   const declarations = new StackDeclarations(ports, ownership, run);
   const { undeclared, errors } = await declarations.partition(suspects);
-  const groups = groupBy(undeclared.toSorted(byUrn), ({ stack, playbook }) => `${stack} ${playbook}`);
+  const groups = Map.groupBy(undeclared.toSorted(byUrn), ({ stack, playbook }) => `${stack} ${playbook}`);
   const pending = [...groups.values()].map(async (group, index) => {
     const [{ stack, playbook }] = group as [Owned];
     const isOfGiven = !stacks.has(stack);
@@ -145,7 +144,7 @@ function inLeftStacks(
     withOwnStack.has(withoutKeys(step ?? '')) ||
     isNamedAfterKey(stack, step ?? '') ||
     runs.has(lastExecutionId);
-  return [...groupBy(elsewhere, ({ stack }) => stack).values()]
+  return [...Map.groupBy(elsewhere, ({ stack }) => stack).values()]
     .filter((group) => !group.some(({ step }) => addresses.has(step)) && group.some(choseItsStack))
     .flat();
 }
@@ -175,7 +174,7 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
       return 'shared';
     return isProtected(protectionOf(ownership, claim)) ? 'protected' : 'deletable';
   };
-  const sorts = groupBy(claims, sortOf);
+  const sorts = Map.groupBy(claims, sortOf);
   const [deletable = [], shared = [], kept = []] = (['deletable', 'shared', 'protected'] as const).map((sort) =>
     sorts.get(sort),
   );

@@ -1,7 +1,6 @@
 // Two stacks of one plan may declare the same resource, such as an API or a grant. Each keeps its own claim, as if the
 // stacks ran one after the other.
 
-import { groupBy } from '../../core/graph.ts';
 import { claimsOn, isMade, type Owned, ownedBy, stackName, withoutClaim } from '../../core/log/fold.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -91,7 +90,7 @@ export function undeclaredShares(planning: Planning, resolved?: ReadonlyMap<stri
  * all claims. If the resource stays for another stack, `releasingAll` gives the others up too.
  */
 export function leaveTogether(ownership: Ownership, claims: readonly Owned[]) {
-  const leaving: LeavingClaims = groupBy(claims, ({ urn }) => ownership.keyOf(urn));
+  const leaving: LeavingClaims = Map.groupBy(claims, ({ urn }) => ownership.keyOf(urn));
   if (leaving.size === 0) return { ownership, leaving };
   const owned = new Map(ownership.model.owned);
   for (const [key, [first, ...others]] of leaving)
@@ -119,7 +118,7 @@ export function destroyingSharesOnce(planning: Planning): Planning & { readonly 
   const { prepared, ownership: logged } = planning;
   const resources = new StepResources(logged, prepared.declared);
   const ensured = [...prepared.steps.values()].filter(({ spec, held }) => spec.kind === 'ensure' && held === null);
-  const byResource = groupBy(
+  const byResource = Map.groupBy(
     ensured.sort((a, b) => a.step.index - b.step.index),
     (item) => {
       const urn = resources.ownedOf(item)?.urn ?? resources.urnOf(item);

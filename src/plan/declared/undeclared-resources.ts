@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { type Owned, wasTakenOver } from '../../core/log/fold.ts';
 import { isOfNoetl, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
@@ -121,7 +121,7 @@ function isUnlistedUpload(playbooks: readonly Playbook[], ownership: Ownership):
  * fact that names no playbook passes for every playbook of its stack.
  */
 export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions): (owned: Owned) => boolean {
-  const byName = groupBy(playbooks.flatMap(playbooksIn), ({ name }) => name);
+  const byName = Map.groupBy(playbooks.flatMap(playbooksIn), ({ name }) => name);
   const stacks = stacksOfPlaybooks(playbooks, options);
   return ({ stack, playbook }) =>
     stacks.has(stack) && (playbook === null || byName.get(playbook)?.some((part) => mayBeOf(part, stack)) === true);

@@ -1,5 +1,5 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { addUnlessCycle, groupBy } from '../../core/graph.ts';
+import { addUnlessCycle } from '../../core/graph.ts';
 import { type Occupant, occupiedBy } from '../../core/steps/blocking-contents.ts';
 import { displayObject, onceWeakly } from '../../core/values/value.ts';
 import type { Kind, ResourceKey } from '../../ownership/identity/resource-index.ts';
@@ -103,7 +103,7 @@ const stepIndex = onceWeakly((prepared: Prepared, { ownership }: PlanContext): S
   const resources = new StepResources(ownership, prepared.declared);
   const writing = items.filter(({ spec }) => spec.kind !== 'read');
   return {
-    byKey: groupBy(writing, (item) => ownership.keyOf(resources.urnOf(item) ?? '')),
+    byKey: Map.groupBy(writing, (item) => ownership.keyOf(resources.urnOf(item) ?? '')),
     edges: graphOf(items),
   };
 });

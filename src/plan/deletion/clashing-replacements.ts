@@ -4,7 +4,7 @@
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { append, groupBy } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import { withDependants } from '../decide/blocked-dependants.ts';
@@ -25,7 +25,7 @@ export async function makeRoomForReplacements(context: Planning, graph: StepGrap
     append(blocks, write, diagnostic('CONFLICT', detail, { hint }));
   };
   const ensuring = runs.filter(({ kind }) => kind === 'ensure');
-  for (const steps of groupBy(ensuring, ({ item }) => item.spec.resourceType).values()) {
+  for (const steps of Map.groupBy(ensuring, ({ item }) => item.spec.resourceType).values()) {
     const replacing = steps.filter((run) => run.deletion !== null && hasPendingWrite(run));
     if (replacing.length === 0) continue;
     const clashesWith = async (states: readonly Leaving[]) =>

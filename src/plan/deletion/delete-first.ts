@@ -1,7 +1,6 @@
 import { type Advice, advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import type { Planning } from '../context.ts';
 import type { VerbOptions } from '../engine-ports.ts';
@@ -25,7 +24,7 @@ import type { Collision } from './name-collisions.ts';
 export function resolveCollisions(context: Planning, graph: StepGraph, collisions: readonly Collision[]) {
   const reordered = new Set<StepRun>();
   const blocks = new Map<StepRun, readonly Diagnostic[]>();
-  for (const [write, all] of groupBy(collisions, ({ write }) => write)) {
+  for (const [write, all] of Map.groupBy(collisions, ({ write }) => write)) {
     const open = all.filter(({ old }) => !write.item.dependsOn.includes(old.deletion?.address ?? ''));
     const warnings = open.flatMap((collision) => whyNotFirst(context, graph, collision) ?? []);
     if (write.deletion === null) for (const warning of warnings) write.note(warning);

@@ -1,7 +1,6 @@
 // A queue has no default protection, so it goes with its step. But one who edits the step's name or region does not mean
 // to drop the waiting messages, so that prune needs consent.
 
-import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { leftoversOf } from '../../core/log/stack-rows.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
@@ -21,7 +20,7 @@ export function editedQueues({
 }: Pick<Planning, 'prepared' | 'ownership' | 'stackRows'>): (owned: Owned) => boolean {
   const resources = new StepResources(ownership, prepared.declared);
   const byLoop = lazily(() =>
-    groupBy(
+    Map.groupBy(
       [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'ensure'),
       ({ stack, playbook, spec, step }) => loopKey(stackName(stack), playbook, spec.resourceType, localAddress(step)),
     ),

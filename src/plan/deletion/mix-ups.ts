@@ -2,7 +2,6 @@
 
 import { shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { leftoversOf } from '../../core/log/stack-rows.ts';
 import { isWithin, outermostUse, withoutKeys } from '../../core/steps/address.ts';
@@ -72,7 +71,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
   const isListed = listedInUnprotect(context);
 
   const recorded = new Set([...lost, ...all.filter(recordedBy([prepared.playbook], prepared.options))]);
-  const byPlaybook = groupBy([...recorded], (owned) => `${owned.stack} ${playbookOf(prepared, owned).name}`);
+  const byPlaybook = Map.groupBy([...recorded], (owned) => `${owned.stack} ${playbookOf(prepared, owned).name}`);
   return [...byPlaybook.values()].flatMap((resources) => {
     const first = resources.find((owned) => lost.has(owned) && atStake.has(owned.urn));
     if (first === undefined) return [];
@@ -103,7 +102,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
     const [sign] = signs;
     if (sign === undefined) return [];
     const pruned = [...new Set(signs.flatMap((one) => one.resources))];
-    const bySteps = groupBy(pruned, writtenStepOf);
+    const bySteps = Map.groupBy(pruned, writtenStepOf);
     // A grant's URN says least about its step.
     const toList = [...bySteps.values()].flatMap(
       (own) => own.find((owned) => !givesAccess(ownership, owned)) ?? own.slice(0, 1),
@@ -205,8 +204,8 @@ const NONE: readonly Declared[] = [];
  */
 function successorFinder(declared: readonly Declared[]): Holdings['successorsOf'] {
   const unshifted = declared.filter(({ owned, address }) => owned === null || owned.step === address);
-  const atAddress = groupBy(unshifted, ({ address }) => address);
-  const steps = [...groupBy(declared, ({ address }) => withoutKeys(address))];
+  const atAddress = Map.groupBy(unshifted, ({ address }) => address);
+  const steps = [...Map.groupBy(declared, ({ address }) => withoutKeys(address))];
   const renewed = new Map(steps.filter(([, all]) => all.every(({ owned }) => owned === null)));
   return ({ step }) => (step === null ? NONE : (atAddress.get(step) ?? renewed.get(withoutKeys(step)) ?? NONE));
 }

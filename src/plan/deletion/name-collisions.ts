@@ -1,5 +1,4 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { type Clash, RELATED, type Succession } from '../../core/steps/replacement-conflicts.ts';
 import {
@@ -72,8 +71,8 @@ export function withLive(fields: JsonObject, live: Json | undefined): JsonObject
  */
 export async function findCollisions(context: Planning, runs: readonly StepRun[], leaving: readonly Leaving[]) {
   const writes = runs.filter((run) => run.kind === 'ensure' && hasPendingWrite(run));
-  const writesOf = groupBy(writes, ({ item }) => item.spec.resourceType);
-  const found = [...groupBy(leaving, ({ resourceType }) => resourceType)].map(([type, olds]) =>
+  const writesOf = Map.groupBy(writes, ({ item }) => item.spec.resourceType);
+  const found = [...Map.groupBy(leaving, ({ resourceType }) => resourceType)].map(([type, olds]) =>
     collisionsOfType(context, runs, writesOf.get(type) ?? [], olds),
   );
   return [...(await Promise.all(found)).flat(), ...writes.flatMap((write) => withHolders(write, leaving))];

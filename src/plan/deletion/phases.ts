@@ -4,7 +4,7 @@
 import { advice, type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isPending } from '../../core/documents/plan.ts';
-import { append, closureOf, type Edges, groupBy } from '../../core/graph.ts';
+import { append, closureOf, type Edges } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
 import { displayObject, lazily, once } from '../../core/values/value.ts';
@@ -39,7 +39,7 @@ export function awaitPhaseOne(context: Planning, graph: StepGraph): ReadonlyMap<
   // keeps that order, but goes even if those are not sent.
   for (const run of revocations) graph.relax(run, later);
   const wayPast = waysPast(context.prepared, runs);
-  for (const [stack, removals] of groupBy(waiting, (run) => run.stack)) {
+  for (const [stack, removals] of Map.groupBy(waiting, (run) => run.stack)) {
     const own = steps.filter(isOfPhaseOne(context.prepared, stack));
     const blocked = own.find(({ change }) => change === 'blocked');
     const phaseOne = own.map(({ address }) => address).filter((address) => !later.has(address));
@@ -68,7 +68,7 @@ export function awaitEarlierEnvironments({ ports }: Planning, graph: StepGraph):
   const work = ordered.filter((run) => !isPromptRevocation(run) || early.has(run.address));
   const removals = runs.filter(({ item }) => hasEdge(item, 'phaseOne'));
   const blocked = new Set<StepRun>();
-  for (const [stacks, waiting] of groupBy(work, (run) => earlierThan(run.stack))) {
+  for (const [stacks, waiting] of Map.groupBy(work, (run) => earlierThan(run.stack))) {
     const steps = runs.filter((run) => mustSucceed(run) && stacks.includes(run.stack));
     refuseBackwardNeed(steps, waiting.filter(hasPendingWrite), graph);
     // A claim sends no request, so it may go ahead of an earlier environment's write that depends on its resource.

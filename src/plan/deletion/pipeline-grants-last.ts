@@ -1,7 +1,7 @@
 // A stack may hold the very role with which its pipeline works. If that grant went first, the remaining deletes would
 // fail, and the pipeline could not even try again. A grant that is known to be somebody else's goes at once.
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { append, closureOf } from '../../core/graph.ts';
 import { objectOf } from '../../core/values/value.ts';
 import type { Ownership, Placed } from '../../ownership/identity/resource-index.ts';
 import { Containment } from '../../ownership/uses/containment.ts';
@@ -70,7 +70,7 @@ function widestFirst(ownership: Ownership, own: readonly StepRun[]) {
     return { run, ancestors, ...scope };
   });
   scoped.sort((one, other) => one.depth - other.depth || one.ancestors - other.ancestors);
-  const groups = groupBy(scoped, ({ run, container, depth }) =>
+  const groups = Map.groupBy(scoped, ({ run, container, depth }) =>
     JSON.stringify([run.item.step.provider, run.item.declaration.batchKey, container, depth]),
   );
   return [...groups.values()].map((group) => ({

@@ -1,5 +1,4 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { displayObject, isUnknown, once } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import { type Edge, hasEdge } from '../graph/edges.ts';
@@ -35,7 +34,7 @@ export async function schedulePruning(context: Planning, graph: StepGraph): Prom
     graph,
   );
   const alone = writes.filter((run) => run.kind === 'delete' && !sharing.has(run));
-  for (const [to, deletes] of groupBy(alone, ({ item }) => item.declaration.successors))
+  for (const [to, deletes] of Map.groupBy(alone, ({ item }) => item.declaration.successors))
     if (to !== undefined) graph.add(deletes, [{ sort: 'order', to }]);
 }
 
@@ -89,7 +88,7 @@ function goesLast(item: PreparedStep): boolean {
  */
 function grantsByPolicy(runs: readonly StepRun[]): ReadonlyMap<string | null, readonly StepRun[]> {
   const grants = runs.filter(({ item }) => item.spec.isGrant);
-  return groupBy(grants, ({ item: { catalogue, spec, declaration }, urn, desired }) => {
+  return Map.groupBy(grants, ({ item: { catalogue, spec, declaration }, urn, desired }) => {
     const shown = displayObject(desired);
     // The member does not affect which policy the grant is in. So if only the member is unknown, its placeholder is
     // good enough for the URN.

@@ -13,7 +13,7 @@ import {
 } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { closureOf, groupBy, reversed } from '../../core/graph.ts';
+import { closureOf, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { mentions, outdatedUserIn, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { textsIn } from '../../core/value-paths.ts';
@@ -269,7 +269,7 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
   for (const { run, user, address } of usedUntilLater(context, removals, order))
     if (!follows(address, run)) add(run, user, address, 'gap');
   for (const [run, users] of losers)
-    for (const [loss, alike] of groupBy(users.values(), (user) => user.loss))
+    for (const [loss, alike] of Map.groupBy(users.values(), (user) => user.loss))
       run.note(
         lossWarning(
           loss,

@@ -4,7 +4,6 @@
 import { editOfStep, editWords, inputEdit, logicalIdEdit, wordSharing } from '../../core/advised-edits.ts';
 import { advice, type Hint, infra, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -34,11 +33,14 @@ import type { StepRun } from '../step-run.ts';
  */
 export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
   const stepOf = (owned: Owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`;
-  const former = groupBy(undeclared, (owned) => `${stepOf(owned)} ${owned.resourceType}`);
+  const former = Map.groupBy(undeclared, (owned) => `${stepOf(owned)} ${owned.resourceType}`);
   const renamable = planned
     .filter(({ item }) => item.spec.inputKeys.includes('was'))
     .sort((a, b) => a.item.step.index - b.item.step.index);
-  for (const [key, instances] of groupBy(renamable, ({ item }) => `${fullStepName(item)} ${item.spec.resourceType}`)) {
+  for (const [key, instances] of Map.groupBy(
+    renamable,
+    ({ item }) => `${fullStepName(item)} ${item.spec.resourceType}`,
+  )) {
     const created = instances.filter(({ change }) => change === 'create');
     const pairs = likeliestPairs(created, former.get(key) ?? []);
     // One `was:` line applies to every element of a loop. So if several elements are new, the line must look up each
@@ -102,7 +104,7 @@ export function formerUseOf({ prepared }: Run, owned: Owned): string | undefined
 }
 
 const useOf = ({ stack, playbook, step }: Owned) => `${stack} ${playbook}/${outermostUse(step ?? '')}`;
-const ownedByUse = onceWeakly(({ model }: Run['ownership']) => groupBy([...model.owned.values()], useOf));
+const ownedByUse = onceWeakly(({ model }: Run['ownership']) => Map.groupBy([...model.owned.values()], useOf));
 
 /** Whether the step means another resource only because of its new `revision`. */
 function isRevised({ step, declaration, catalogue }: PreparedStep, owned: Owned): boolean {
@@ -198,7 +200,7 @@ export function createsOfKind(planned: readonly StepRun[], { provider, resourceT
 
 /** The steps that may create a resource, by provider and type. A new step that is blocked or unread counts too. */
 const createsByKind = onceWeakly((planned: readonly StepRun[]) =>
-  groupBy(
+  Map.groupBy(
     planned.filter(
       ({ kind, change, owned }) =>
         kind === 'ensure' && (change === 'create' || (!owned && (change === 'blocked' || change === 'unknown'))),
@@ -226,7 +228,7 @@ function formerStepOf(prepared: Prepared, { stack, playbook, step }: Owned): str
 }
 
 const ensureSteps = onceWeakly(({ declared }: Prepared) =>
-  groupBy(
+  Map.groupBy(
     [...declared.values()].filter(({ spec }) => spec.kind === 'ensure'),
     ({ stack, spec }) => `${stackName(stack)} ${spec.provider} ${spec.resourceType}`,
   ),
@@ -277,7 +279,7 @@ export function lineToKeep(item: PreparedStep, owned: Owned, desired = item.decl
  */
 export function askAboutRenamedSteps(context: Run, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
   const withData = undeclared.filter((owned) => context.ownership.hasTrait(owned, 'losesData'));
-  for (const [item, [owned, ...others]] of groupBy(withData, (one) => renamedStepOf(context, one))) {
+  for (const [item, [owned, ...others]] of Map.groupBy(withData, (one) => renamedStepOf(context, one))) {
     const run = item && planned.find(({ address, change }) => address === item.step.address && change === 'create');
     if (run === undefined || owned === undefined || others.length > 0) continue;
     const detail = sentence`No step declares ${mention(owned.urn)} any more. If this step is meant to rename it, ${editOfStep(run.address, 'say so')}; otherwise a new, empty ${run.item.spec.words?.noun ?? owned.resourceType} is created.`;
@@ -319,7 +321,7 @@ function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): strin
       .filter(({ field, former }) => former !== fieldText(displayObject(desired), field)),
   );
   const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
-  const fields = [...groupBy(changes, ({ field }) => field)].map(([field, group]) => {
+  const fields = [...Map.groupBy(changes, ({ field }) => field)].map(([field, group]) => {
     const entries = group.map(({ key, former }) => `${quoted(key)}: ${quoted(former)}`);
     const lookup = `{{ {${entries.join(', ')}}[${expression}] | default(none) }}`;
     return `${field}: ${yamlText(expression === undefined ? (group[0]?.former ?? '') : lookup)}`;

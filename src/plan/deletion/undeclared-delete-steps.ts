@@ -2,7 +2,6 @@
 
 import { advice, infra } from '../../core/command-hints.ts';
 import { diagnostic, throwErrors } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
@@ -122,7 +121,7 @@ function hostsOfDelete({ catalogue, declaration, step }: PreparedStep): readonly
  */
 function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
   const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
-  const byStack = groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
+  const byStack = Map.groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
   return (owned) => {
     const playbook = playbookOf(prepared, owned);
     const defaults = playbook.defaults?.find(({ provider }) => provider === owned.provider);

@@ -5,7 +5,6 @@ import type { InputEdit, Unsent } from '../../core/changes/edits-since-apply.ts'
 import type { OpenEdit } from '../../core/changes/open-edits.ts';
 import { advice, infra, PLAYBOOK, type Word } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { isPosition, type Keys } from '../../core/value-paths.ts';
@@ -70,7 +69,7 @@ export function placedWarning({ item: { step }, address }: PlannedStep, edit: Op
 
 /** One warning for each reason. The next apply ends them. */
 export function unsentWarnings(run: PlannedStep, unsent: readonly { edit: InputEdit; why: Unsent }[]): Diagnostic[] {
-  return [...groupBy(unsent, ({ why }) => why.reason).values()].flatMap((same) => {
+  return [...Map.groupBy(unsent, ({ why }) => why.reason).values()].flatMap((same) => {
     const [first] = same;
     if (first === undefined) return [];
     const detail = `${shortList(same.map(({ edit }) => writtenPath(edit.keys)))}: ${first.why.reason}`;

@@ -1,6 +1,5 @@
 import { advice, type Hint, infra, mention, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
@@ -170,7 +169,7 @@ export function runningNotes(open: readonly OpenIntent[], planned: (urn: string)
       return diagnostic('RUN_IN_PROGRESS', detail, { urn, severity: 'warning', hint: WAIT_FOR_RUN });
     });
   const others = running.map(({ intent }) => intent).filter(({ urn }) => !planned(urn));
-  const notes = [...groupBy(others, ({ stack }) => stack)].map(([stack, intents]) => {
+  const notes = [...Map.groupBy(others, ({ stack }) => stack)].map(([stack, intents]) => {
     const requests = resourceList(intents.map(({ operation, urn }) => sentence`${operation} ${mention(urn)}`));
     return diagnostic(
       'RUN_IN_PROGRESS',

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/graph.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
@@ -198,7 +197,7 @@ export async function doneBeforeEdit(run: StepRun, settlement: Settlement, owner
 }
 
 const intentsById = onceWeakly((open: PlanContext['openIntents']) =>
-  groupBy([...open.values()], ({ intent }) => intent.provider_fact.resource_id),
+  Map.groupBy([...open.values()], ({ intent }) => intent.provider_fact.resource_id),
 );
 
 /**

@@ -4,7 +4,6 @@
 import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
 import { once } from '../../core/values/value.ts';
 import { listedDeclarers } from '../declared/in-other-stacks.ts';
@@ -31,12 +30,12 @@ export async function warnOfEarlierEnvironments({ context, own, diagnostics }: P
 
   const { declarers } = await listedDeclarers({ ...context, target: prepared.target, stacks });
   const writers = declarers.filter(({ item, urn }) => urn !== null && item.step.reconcile !== 'report');
-  const byResource = groupBy(writers, ({ urn }) => ownership.keyOf(urn ?? ''));
+  const byResource = Map.groupBy(writers, ({ urn }) => ownership.keyOf(urn ?? ''));
   const firstWriterOf = ({ urn, stack }: StepRun) =>
     earlierOf(stack).find((earlier) =>
       byResource.get(ownership.keyOf(urn ?? ''))?.some(({ item }) => stackName(item.stack) === earlier),
     );
-  for (const [earlier, runs] of groupBy(writes, firstWriterOf)) {
+  for (const [earlier, runs] of Map.groupBy(writes, firstWriterOf)) {
     if (earlier === undefined) continue;
     const detail = sentence`Stack ${earlier} comes first, and also declares ${resourceList(runs.flatMap(({ urn }) => urn ?? []))}. Once ${earlier} is applied, this plan is stale.`;
     const both = infra('plan', '--stacks', [earlier, ...stacks].join());

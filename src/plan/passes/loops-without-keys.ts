@@ -1,5 +1,4 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { stackPrefix, withoutKeys } from '../../core/steps/address.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { isKeptByPosition, ownedInLoop } from '../../ownership/identity/shifted-loops.ts';
@@ -15,7 +14,7 @@ export function warnOfLoopsWithoutKeys({ context, own }: PlanDraft): void {
   const tied = own.filter(
     ({ item, kind }) => kind === 'ensure' && item.step.lacksKey && needsPosition(item, context.prepared),
   );
-  const loops = groupBy(
+  const loops = Map.groupBy(
     tied,
     ({ item }) => `${stackPrefix(item.step.selectedStack)}${item.playbook}/${loopName(item)}`,
   );

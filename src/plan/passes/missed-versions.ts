@@ -3,7 +3,6 @@
 import { advice, distinctHints, type Hint, joinHints, sentence } from '../../core/command-hints.ts';
 import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import type { MissedVersion, SecretReader } from '../../core/steps/catalogue.ts';
@@ -131,7 +130,7 @@ export function warnOfMissedVersions(draft: PlanDraft): void {
  * reached.
  */
 function report(draft: PlanDraft, version: StepRun, behind: readonly Behind[], ending: StepRun | undefined): void {
-  for (const [reason, group] of groupBy(behind, (one) => one.reason)) {
+  for (const [reason, group] of Map.groupBy(behind, (one) => one.reason)) {
     const missed = REASONS[reason].words(resourceList(group.map(({ user }) => user.name)));
     const way = REASONS[reason].hint;
     const hint = typeof way === 'string' ? way : way({ draft, version, group });

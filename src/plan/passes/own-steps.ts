@@ -2,7 +2,6 @@
 
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
@@ -74,7 +73,7 @@ export function orderSharedSteps({ own, graph, context }: PlanDraft): void {
 export function refuseDoubleRenames({ own }: PlanDraft): void {
   const renames = own.filter((run) => 'was' in run.item.step.input && run.live?.id != null && hasPendingWrite(run));
   const hint = 'Remove was: and plan again. The plan prints a line that tells the elements of a loop apart.';
-  const errors = [...groupBy(renames, ({ liveId }) => liveId)].flatMap(([id, [first, ...others]]) =>
+  const errors = [...Map.groupBy(renames, ({ liveId }) => liveId)].flatMap(([id, [first, ...others]]) =>
     others.map((run) => {
       const detail = `${first?.address} and ${run.address} would both rename or move ${id}.`;
       return run.locate(diagnostic('DUPLICATE_URN', detail, { hint }));

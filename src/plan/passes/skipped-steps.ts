@@ -2,7 +2,6 @@
 
 import { advice, infra, joinHints, mention, SOME_URN, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
@@ -33,7 +32,7 @@ export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }
     // The last is the step as it is written, where the others are the instances of its loop or module.
     return declarers.findLast(({ step, item }) => !declared.has(step.address) && item?.spec.kind !== 'delete')?.step;
   };
-  for (const [step, owned] of groupBy(claims.sort(byUrn), skippedStepOf))
+  for (const [step, owned] of Map.groupBy(claims.sort(byUrn), skippedStepOf))
     if (step !== undefined)
       diagnostics.push(...stillOwned(ownership, step, owned), ...owned.flatMap((claim) => openEditsOf(step, claim)));
 }
@@ -53,7 +52,7 @@ function openEditsOf({ address, source }: Step, claim: Owned): readonly Diagnost
 /** One note for the resources of a skipped step, and a warning for each of its grants, which stay in effect. */
 function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]): readonly Diagnostic[] {
   const givesAccess = (claim: Owned) => ownership.hasTrait(claim, 'isGrant') || ownership.hasTrait(claim, 'membership');
-  return [...groupBy(claims, (claim) => (givesAccess(claim) ? claim : null))].map(([grant, group]) => {
+  return [...Map.groupBy(claims, (claim) => (givesAccess(claim) ? claim : null))].map(([grant, group]) => {
     const urns = group.map(({ urn }) => urn);
     const [urn = null, it] = urns.length === 1 ? [urns[0], 'it'] : [null, 'them'];
     const effect = grant === null ? '' : ', which stays in effect';

@@ -2,7 +2,6 @@
 // input, the step gets a stand-in: a placeholder declaration, until decide/resolve-identities.ts has written the read's result
 // into the step.
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { ActionSpec, Declaration } from '../../core/steps/action-spec.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
@@ -39,7 +38,7 @@ export function awaitedReads(
   steps: readonly Step[],
   diagnostics: readonly Diagnostic[],
 ): ReadonlyMap<string, readonly string[]> {
-  const refusals = groupBy(diagnostics.filter(isRefusedResult), ({ address }) => address);
+  const refusals = Map.groupBy(diagnostics.filter(isRefusedResult), ({ address }) => address);
   if (refusals.size === 0) return new Map();
   const isRead = ({ provider, action }: Step) => catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
   const reads = new Set(steps.filter(isRead).map(({ address }) => address));

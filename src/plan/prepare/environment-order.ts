@@ -1,5 +1,4 @@
 // A provider infers dependencies among all the steps of a run. None may make an environment wait for a later one.
-import { groupBy } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { EnginePorts } from '../engine-ports.ts';
 import type { PreparedStep } from './link-steps.ts';
@@ -15,7 +14,7 @@ export function withoutLaterEnvironments(items: Items, earlierStacks: EnginePort
   const stackOf = ({ step }: PreparedStep) => stackName(step.selectedStack ?? step.stack);
   const stacks = new Set([...items.values()].map(stackOf));
   if (![...stacks].some((stack) => earlierStacks?.(stack).some((one) => stacks.has(one)))) return items;
-  const byUrn = groupBy([...items.values()], ({ declaration }) => declaration.urn);
+  const byUrn = Map.groupBy([...items.values()], ({ declaration }) => declaration.urn);
   const inOrder = (item: PreparedStep): PreparedStep => {
     const isLater = (other: PreparedStep) => earlierStacks?.(stackOf(other)).includes(stackOf(item));
     const instead = (address: string): readonly string[] => {

@@ -2,7 +2,6 @@
 // of a module and all stacks.
 
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { dottedPath, isAtOrBelow, memberAt } from '../../core/value-paths.ts';
 import { canonicalJson, display, listAt } from '../../core/values/value.ts';
@@ -15,11 +14,11 @@ export function withoutNeededEntries(
   steps: readonly Step[],
 ): readonly Diagnostic[] {
   if (!diagnostics.some(isIdleNote)) return diagnostics;
-  const notes = groupBy(diagnostics.filter(isIdleNote), ({ address }) => address);
+  const notes = Map.groupBy(diagnostics.filter(isIdleNote), ({ address }) => address);
   const needed = new Set<Diagnostic>();
-  for (const instances of groupBy(steps, ({ source }) => canonicalJson({ ...source })).values()) {
+  for (const instances of Map.groupBy(steps, ({ source }) => canonicalJson({ ...source })).values()) {
     const noted = instances.flatMap((step) => (notes.get(step.address) ?? []).map((note) => ({ step, note })));
-    for (const [entry, alike] of groupBy(noted, ({ step, note }) => entryOf(step, note)))
+    for (const [entry, alike] of Map.groupBy(noted, ({ step, note }) => entryOf(step, note)))
       if (alike.length < instances.length || alike.some(({ step }) => omitsValue(step, entry)))
         for (const { note } of alike) needed.add(note);
   }

@@ -1,7 +1,6 @@
 // From a field that differs from the live resource to the smallest edits of the step's input.
 import { diffArrays } from 'diff/lib/diff/array.js';
 import type { SourcePosition } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { elementAtEnd, elementAtStart, isPosition } from '../../core/value-paths.ts';
 import {
@@ -207,7 +206,7 @@ export function edited(value: Json, edits: readonly InputEdit[], depth = 0): Jso
   const replacement = edits.find(({ kind, keys }) => kind === 'replace' && keys.length === depth);
   if (replacement !== undefined && replacement.kind !== 'remove') return replacement.value;
   if (edits.length === 0) return value;
-  const byKey = groupBy(edits, ({ keys }) => String(keys[depth]));
+  const byKey = Map.groupBy(edits, ({ keys }) => String(keys[depth]));
   const membersFor = (key: string | number, old: Json | undefined): readonly Json[] => {
     const inside = byKey.get(String(key)) ?? [];
     const own = inside.filter(({ keys }) => keys.length === depth + 1);

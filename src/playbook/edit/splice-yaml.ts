@@ -16,7 +16,6 @@ import {
   type YAMLSeq,
 } from 'yaml';
 import type { EditedPassage } from '../../core/documents/playbook-edit.ts';
-import { groupBy } from '../../core/graph.ts';
 import { decodeText, encodingOf } from '../../core/text/text-encoding.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import type { TreeNode } from '../yaml/tree.ts';
@@ -137,17 +136,19 @@ export class YamlText {
   splicesFor(edits: readonly NodeEdit[]): readonly Splice[] {
     const offsets = edits.map(({ node }) => node.offset);
     if (this.#isJson) this.#parse(onlyAround(offsets, this.#text));
-    return [...groupBy(edits, ({ node }) => this.#nodes.get(`${node.kind} ${node.offset}`))].flatMap(([node, own]) => {
-      const replacement = own.find((edit) => edit.kind === 'replace');
-      if (node !== undefined && replacement !== undefined) return this.#replace(node, replacement.value);
-      const parts = own.flatMap((edit) => (edit.kind === 'splice' ? edit.splice : []));
-      if (isScalar(node) && parts.length > 0) return this.#replace(node, spliced(String(node.value), parts));
-      if (!isCollection(node)) return [];
-      const reshaping = this.#reshapingOf(node, own);
-      return node.flow
-        ? reshapeFlow(spanOf(node), reshaping, this.#commaIn(node, reshaping))
-        : this.#reshapeBlock(node, reshaping);
-    });
+    return [...Map.groupBy(edits, ({ node }) => this.#nodes.get(`${node.kind} ${node.offset}`))].flatMap(
+      ([node, own]) => {
+        const replacement = own.find((edit) => edit.kind === 'replace');
+        if (node !== undefined && replacement !== undefined) return this.#replace(node, replacement.value);
+        const parts = own.flatMap((edit) => (edit.kind === 'splice' ? edit.splice : []));
+        if (isScalar(node) && parts.length > 0) return this.#replace(node, spliced(String(node.value), parts));
+        if (!isCollection(node)) return [];
+        const reshaping = this.#reshapingOf(node, own);
+        return node.flow
+          ? reshapeFlow(spanOf(node), reshaping, this.#commaIn(node, reshaping))
+          : this.#reshapeBlock(node, reshaping);
+      },
+    );
   }
 
   #flowText(value: Json): string {

@@ -1,5 +1,4 @@
 // Gives a stack a value of its own for a variable that other stacks read too.
-import { groupBy } from '../../core/graph.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import type { Variables } from '../render/variables.ts';
 import { isFromSet } from '../render/workload.ts';
@@ -76,7 +75,7 @@ function isLiteral(node: TreeNode): boolean {
 
 /** One insertion for each new key. */
 export function insertionsFor(overrides: readonly Override[]): readonly NodeEdit[] {
-  return [...groupBy(overrides, ({ node, key }) => `${node.offset} ${key}`).values()].flatMap((own) => {
+  return [...Map.groupBy(overrides, ({ node, key }) => `${node.offset} ${key}`).values()].flatMap((own) => {
     const [first] = own;
     if (first === undefined) return [];
     const edits = own.map(({ edit, depth }) => ({ ...edit, keys: edit.keys.slice(depth) as Keys }));

@@ -1,7 +1,6 @@
 // Proves edits by loading the edited file contents, for the run's own steps and for those of other stacks.
 import { realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { groupBy } from '../../core/graph.ts';
 import { PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { display, displayObject, once } from '../../core/values/value.ts';
@@ -77,13 +76,13 @@ export class Trial {
   ): Promise<ReadonlyMap<Proposal, readonly string[]>> {
     this.#tries = 0;
     // The instances of a loop share their text, so their edits stand or fall together.
-    await this.#prove([...groupBy(proposals, ({ nodeEdits }) => nodeEdits.map(editId).join()).values()], proven);
+    await this.#prove([...Map.groupBy(proposals, ({ nodeEdits }) => nodeEdits.map(editId).join()).values()], proven);
     return this.#refused;
   }
 
   filesWith(proposals: readonly Proposal[]): readonly EditedFile[] {
     const edits = new Map(proposals.flatMap(({ nodeEdits }) => nodeEdits.map((edit) => [editId(edit), edit])));
-    const byFile = groupBy([...edits.values()], ({ node }) => node.origin.file);
+    const byFile = Map.groupBy([...edits.values()], ({ node }) => node.origin.file);
     return this.#files.flatMap((file) => {
       const own = byFile.get(file.path);
       if (own === undefined) return [];
@@ -100,7 +99,7 @@ export class Trial {
     const objections = await this.#objectionsTo(all);
     if (objections.length === 0) return all;
     const traced = objections.flatMap((objection) => objection.places.map((place) => ({ ...objection, place })));
-    const byPlace = groupBy(traced, ({ place }) => place);
+    const byPlace = Map.groupBy(traced, ({ place }) => place);
     const innocent = groups.filter((group) => {
       const own = (group[0]?.nodeEdits ?? []).flatMap((edit) => byPlace.get(this.#placeOf(edit)) ?? []);
       if (own.length > 0) this.#refuse(group, own);
@@ -126,7 +125,7 @@ export class Trial {
     const files = this.filesWith(proposals);
     const texts = new Map(files.map(({ path, text, splices }) => [this.#realPath(path), spliced(text, splices)]));
     const textOf = (path: string) => texts.get(this.#realPath(path));
-    const byStep = groupBy(proposals, ({ address }) => address);
+    const byStep = Map.groupBy(proposals, ({ address }) => address);
     const editsOf = ({ address }: Step) => byStep.get(address)?.flatMap(({ inputEdits }) => inputEdits) ?? [];
     const changes = await this.#changedSteps(this.#own, textOf, editsOf);
     let objections: readonly Objection[] = changes.map(({ places }) => ({ stack: null, places }));

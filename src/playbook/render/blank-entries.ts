@@ -1,6 +1,5 @@
 // `NAME:` without a value is none in YAML. A template that fails on it may lie in a module, far from the file to edit.
 
-import { groupBy } from '../../core/graph.ts';
 import { isCollection } from '../../core/secrets/secret.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { onceWeakly } from '../../core/values/value.ts';
@@ -19,7 +18,7 @@ export function blankEntry(iter: Iterators, trees: readonly TreeNode[]) {
 }
 
 /** A file may have thousands, so it is searched once. */
-const blanksIn = onceWeakly((tree: TreeNode) => groupBy(blankEntriesOf(tree), ({ key }) => key));
+const blanksIn = onceWeakly((tree: TreeNode) => Map.groupBy(blankEntriesOf(tree), ({ key }) => key));
 
 function blankEntriesOf(node: TreeNode): readonly Entry[] {
   const own = node.kind === 'map' ? [...node.entries.values()].filter(({ value }) => scalarOf(value) === null) : [];

@@ -1,6 +1,6 @@
 // A run that can't read the outputs of a needed stack still checks as much of a playbook as it can.
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { closureOf, groupBy } from '../../core/graph.ts';
+import { closureOf } from '../../core/graph.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import type { Needs } from '../render/needs.ts';
 import type { WorkflowEntry } from './instances.ts';
@@ -28,7 +28,7 @@ export function withUnreadNeeds(
   const entries = undecided();
   const addresses = entries.flatMap((entry) => [entry.address, ...entry.steps.map(({ address }) => address)]);
   const edges = steps.flatMap(({ address, dependsOn }) => dependsOn.map((on) => ({ address, on })));
-  const dependants = groupBy(edges, ({ on }) => on);
+  const dependants = Map.groupBy(edges, ({ on }) => on);
   const leftOut = closureOf(addresses, { get: (address) => dependants.get(address)?.map((edge) => edge.address) });
   return {
     steps: steps.filter(({ address }) => !leftOut.has(address)),

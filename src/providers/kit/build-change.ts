@@ -13,7 +13,6 @@ import type { ValueChange } from '../../core/changes/drift-verdict.ts';
 import { labelRemoval, type Undo } from '../../core/changes/reverts.ts';
 import { joinHints, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -146,7 +145,7 @@ function immutableFields(
   { fields, hindrances }: Pick<Declaration, 'fields' | 'hindrances'>,
   diff: Diff,
 ): Diagnostic {
-  const byReason = [...groupBy(keys, (key) => hindrances?.[key] ?? IMMUTABLE)];
+  const byReason = [...Map.groupBy(keys, (key) => hindrances?.[key] ?? IMMUTABLE)];
   const detail = joinHints(
     byReason.map(([reason, names]) => sentence`${names.join(', ')} ${reason}.`),
     ' ',

@@ -3,7 +3,6 @@
 import { advice, infra, mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import { reasonPhrase } from '../../core/steps/hold-reasons.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
@@ -81,7 +80,7 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
 /** Returns a test for whether `--target` and `--exclude` select a resource, by the step in its fact. */
 function isSelectedBy({ skipped }: Prepared): (owned: Owned) => boolean {
   const unselected = skipped.filter(({ why }) => why.reason === 'unselected');
-  const byAddress = groupBy(
+  const byAddress = Map.groupBy(
     unselected.map(({ step }) => step),
     (step): string | null => localAddress(step),
   );

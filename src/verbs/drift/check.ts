@@ -7,7 +7,6 @@ import { unwatchedValues } from '../../core/changes/open-edits.ts';
 import { unloggableDifferences } from '../../core/changes/unloggable.ts';
 import { type Diagnostic, detailText, hasErrors } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
 import { withoutOption } from '../../core/secrets/env-and-header-values.ts';
 import { isHarmless } from '../../core/secrets/harmless-values.ts';
@@ -77,7 +76,7 @@ export async function checkSubjects(
   { selected, ownership }: Pick<DriftSubjects, 'selected' | 'ownership'>,
   staleResults: Promise<readonly StaleResult[]> = Promise.resolve([]),
 ): Promise<readonly Check[]> {
-  const stale = staleResults.then((found) => groupBy(found, ({ urn }) => urn));
+  const stale = staleResults.then((found) => Map.groupBy(found, ({ urn }) => urn));
   const peers = selected.flatMap(({ declaration }) => declaration ?? []);
   const running: Promise<Check>[] = [];
   // A price may depend on any other resource, so an entry that may have one is streamed after the last read.

@@ -12,7 +12,7 @@ import {
   type Removal,
   type WaitingWork,
 } from '../../core/documents/reports.ts';
-import { closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
+import { closureOf, type Edges, reversed } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { forbids } from '../../core/policies/findings.ts';
@@ -203,7 +203,7 @@ class Commands {
     const isSpared = (member: Member) =>
       this.#isBystander(member) || (member.entry !== undefined && isOnlyToUndo(member.entry));
     const accepted = this.#open.filter((entry) => this.accepts(entry));
-    const byScope = groupBy(accepted, ({ stack }) => this.#scopeOf(stack, this.#run.isOfStacks));
+    const byScope = Map.groupBy(accepted, ({ stack }) => this.#scopeOf(stack, this.#run.isOfStacks));
     return [...byScope].map(([scope, entries]) => {
       const adopt = (...words: readonly Word[]) => infra('adopt', ...stackWords(scope, this.#run), '--write', ...words);
       const members = this.#membersOf(scope);

@@ -3,7 +3,7 @@ import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { countVerdicts, type DriftEntry, type DriftReport } from '../../core/documents/reports.ts';
 import { causesOf, type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked-reasons.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { secretsGap } from '../../core/secrets/uncompared-secrets.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import type { Check } from './check.ts';
@@ -62,7 +62,7 @@ type Omissions = ReadonlyMap<string, Check['omissions']>;
 function omissionsByReason(checks: readonly Check[], now: number): Omissions {
   const all = checks.flatMap(({ omissions }) => omissions);
   const distinct = new Map(all.map((omission, at) => [omission.of ?? at, omission]));
-  return groupBy([...distinct.values()], ({ reason, expiresAt = now }): string =>
+  return Map.groupBy([...distinct.values()], ({ reason, expiresAt = now }): string =>
     expiresAt > now + LONGEST_LOGIN_MS ? 'expiring_keys' : reason,
   );
 }

@@ -3,7 +3,6 @@
 
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { DriftEntry, DriftReport, OwnedSecret } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import { secretsGap } from '../../core/secrets/uncompared-secrets.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isAtOrBelow } from '../../core/value-paths.ts';
@@ -24,7 +23,7 @@ export async function withSecretsOfOtherStacks(report: DriftReport, others: Othe
   if (!all.some(isReturned)) return report;
   const left = all.filter((secret) => !isReturned(secret));
   const commands: string[] = [];
-  for (const [stack, secrets] of groupBy(all.filter(isReturned), (secret) => secret.stack)) {
+  for (const [stack, secrets] of Map.groupBy(all.filter(isReturned), (secret) => secret.stack)) {
     const second = await others.check(stack, [...new Set(secrets.map(({ urn }) => urn))]);
     const open = secrets.flatMap((secret) => stillUncompared(secret, report, second) ?? []);
     left.push(...open.map((secret) => ({ ...secret, address: stackPrefix(stack) + secret.address })));

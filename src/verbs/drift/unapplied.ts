@@ -6,7 +6,6 @@ import { isPlanningFailure } from '../../core/documents/planning-failures.ts';
 import type { DriftEntry, DriftReport } from '../../core/documents/reports.ts';
 import { type Unapplied, type UnappliedChange, type Unplanned, unplannedName } from '../../core/documents/unapplied.ts';
 import { namedGap } from '../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import { shortHash } from '../../core/news/findings.ts';
@@ -82,8 +81,8 @@ export function withChanges(report: DriftReport, found: readonly Unapplied[], kn
 }
 
 function withEntries({ report, catalogues }: Comparison, steps: readonly PlanStep[]): readonly Compared[] {
-  const byUrn = groupBy(report.resources, ({ urn }) => urn);
-  const byAddress = groupBy(report.resources, ({ step }) => step?.address);
+  const byUrn = Map.groupBy(report.resources, ({ urn }) => urn);
+  const byAddress = Map.groupBy(report.resources, ({ step }) => step?.address);
   const isMissing = (address: string) => byAddress.get(address)?.some(({ drift }) => drift === 'missing') === true;
   return steps.map((step) => {
     const stack = stackName(step.stack);

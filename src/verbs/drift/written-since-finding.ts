@@ -1,6 +1,5 @@
 // An apply may undo a finding, and somebody may repeat the change before the next check. Only the log shows that.
 import type { PastChange, Written } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { ExecutionId } from '../../core/log/facts.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import type { HasHistory } from '../../eventlog/history.ts';
@@ -31,7 +30,7 @@ export async function writtenSince(
         return last !== undefined && outcome !== 'failed' && startOf(execution_id) > startOf(last);
       }),
     );
-  return new Map([...groupBy(changes, ({ urn }) => urn)].map(([urn, own]) => [urn, writtenBy(own)]));
+  return new Map([...Map.groupBy(changes, ({ urn }) => urn)].map(([urn, own]) => [urn, writtenBy(own)]));
 }
 
 /** The run's start in milliseconds. Our ids are that with three more digits; another tool's run counts as oldest. */

@@ -1,5 +1,4 @@
 import type { StepDraft } from '../../core/documents/inventory.ts';
-import { groupBy } from '../../core/graph.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 
 /** A longer name is cut and gets a hash. */
@@ -15,7 +14,7 @@ type Named = Pick<StepDraft, 'key' | 'names'>;
 export function nameSteps(drafts: readonly Named[]): ReadonlyMap<string, string> {
   const candidates = new Map(drafts.map((draft) => [draft.key, candidatesOf(draft)]));
   for (;;) {
-    const clashes = [...groupBy(candidates.values(), ([name]) => name).values()].filter(({ length }) => length > 1);
+    const clashes = [...Map.groupBy(candidates.values(), ([name]) => name).values()].filter(({ length }) => length > 1);
     const renamable = clashes.flat().filter((names) => names.length > 1);
     if (renamable.length === 0) return new Map([...candidates].map(([key, [name = '']]) => [key, name]));
     for (const names of renamable) names.shift();

@@ -2,7 +2,7 @@
 import { type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { type OrphansReport, whyTerraformMayOwn } from '../../core/documents/reports.ts';
 import { userText } from '../../core/documents/unmanaged-line.ts';
-import { append, type Edges, groupBy } from '../../core/graph.ts';
+import { append, type Edges } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -190,9 +190,9 @@ class NamedRules {
     this.#request = request;
     this.#link = link;
     this.#byKey = new Map([...unowned.values()].map((one) => [one.key, one]));
-    this.#byUrn = groupBy(unowned.values(), urnOf);
+    this.#byUrn = Map.groupBy(unowned.values(), urnOf);
     this.#playbooks = owners.playbooks.map((steps) => new StepMatcher(ownership, steps, () => 'other stack'));
-    this.#stepsByType = groupBy(
+    this.#stepsByType = Map.groupBy(
       owners.playbooks.flatMap((steps) => [...steps.values()]),
       ({ spec }) => spec.resourceType,
     );

@@ -3,7 +3,7 @@
 import type { Hint } from '../../core/command-hints.ts';
 import type { FailedList, OrphanAccess, ResourceUser } from '../../core/documents/authors-and-unmanaged.ts';
 import { grantText } from '../../core/documents/unmanaged-line.ts';
-import { append, compareText, groupBy } from '../../core/graph.ts';
+import { append, compareText } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
@@ -234,8 +234,8 @@ export class UnmanagedUses {
     const members = [...this.unowned.values()].flatMap(({ key, found, usage: { familyName: name } }) =>
       name === undefined ? [] : { key, name, home: found.home, madeAt: found.created_at ?? '' },
     );
-    for (const ofHome of groupBy(members, ({ home }) => home).values())
-      for (const [name, family] of groupBy(ofHome, (one) => one.name)) this.graph.addFamily(name, family);
+    for (const ofHome of Map.groupBy(members, ({ home }) => home).values())
+      for (const [name, family] of Map.groupBy(ofHome, (one) => one.name)) this.graph.addFamily(name, family);
   }
 
   #findUsers(): void {

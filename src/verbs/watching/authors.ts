@@ -8,7 +8,6 @@ import {
   type UnmanagedEntry,
 } from '../../core/documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
 import { isAtOrBelow } from '../../core/value-paths.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
@@ -210,7 +209,7 @@ async function ask(asked: Inquiries, onWaiting: OnWaiting) {
       return { subject, inquiry, watcher: reader.kind === 'open' ? reader.provider.watcher : undefined, reader };
     }),
   );
-  const groups = [...groupBy(opened, ({ watcher }) => watcher)].map(async ([watcher, group]) => {
+  const groups = [...Map.groupBy(opened, ({ watcher }) => watcher)].map(async ([watcher, group]) => {
     const answers = await watcher?.findAuthors(
       group.map(({ inquiry }) => inquiry),
       onAnswer,

@@ -1,6 +1,5 @@
 import { enablingApis, enablingIn } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { CheckRequest } from '../drift/request.ts';
 
 const UNREAD = "Some resources can't be read until their APIs are enabled.";
@@ -36,7 +35,7 @@ export async function withApisOfSearch(
 
 /** Joins the commands that enable APIs into one for each project, in the first diagnostic that has one. */
 export function withOneEnableCommand(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const byProject = groupBy(diagnostics, (one) => enablingIn(one)?.project);
+  const byProject = Map.groupBy(diagnostics, (one) => enablingIn(one)?.project);
   return diagnostics.flatMap((one) => {
     const own = enablingIn(one);
     if (own === undefined) return one;

@@ -11,7 +11,6 @@ import {
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { type DriftReport, type FoundGrants, grantGaps, unreadPolicies } from '../../core/documents/reports.ts';
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { type CloudAccess, providerRequest, type Sessions } from '../../ownership/cloud-readers.ts';
 import { Ownership } from '../../ownership/identity/resource-index.ts';
@@ -45,7 +44,7 @@ export function byReader(shares: readonly Share[]) {
       return asked === null ? [] : { owned, asked, readers };
     });
   });
-  return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
+  return [...Map.groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
     group.slice(0, 1).map(({ asked, readers }) => ({
       provider: asked.provider,
       settings: asked.settings,
@@ -104,7 +103,7 @@ export function joinModels(ofLog: OwnershipModel, foreign: OwnershipModel | unde
  * owner wins.
  */
 function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
-  const same = groupBy(grants, ({ resource, role, member, condition }) =>
+  const same = Map.groupBy(grants, ({ resource, role, member, condition }) =>
     JSON.stringify([resource, role, member, condition]),
   );
   return [...same.values()].flatMap((all) => all.find(({ holder }) => holder !== null) ?? all.slice(0, 1));

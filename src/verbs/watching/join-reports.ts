@@ -3,7 +3,6 @@
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
 import { type Gap, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { mapMembers } from '../../core/values/value.ts';
 
@@ -68,7 +67,7 @@ function withStackInSteps(gap: Gap, stack: string | null): Gap {
 /** Adds up the reports' gaps by reason. The stacks share the log, so its gaps count once. */
 function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): readonly Gap[] {
   const all = reports.flatMap(({ gaps = [] }) => gaps);
-  return [...groupBy(all, ({ reason }) => reason)].map(([reason, gaps]) => {
+  return [...Map.groupBy(all, ({ reason }) => reason)].map(([reason, gaps]) => {
     const names = [...new Set(gaps.flatMap((gap) => gap.names ?? []))];
     const unset = gaps.flatMap((gap) => gap.unset ?? []);
     const items = gaps.flatMap((gap) => gap.items ?? []);
@@ -94,7 +93,7 @@ function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): reado
  * login keys of a machine.
  */
 export function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
-  return [...groupBy(all, ({ why }) => why)].map(([why, lists]) => {
+  return [...Map.groupBy(all, ({ why }) => why)].map(([why, lists]) => {
     const listed = new Set<string>();
     const what = lists.flatMap((list) => {
       const fresh = list.what.filter((entry) => !listed.has(entry));

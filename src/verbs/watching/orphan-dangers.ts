@@ -6,7 +6,6 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import { isDangerousGrant, type UncoveredGrant, type WithSpentIgnores } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../core/graph.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { dangersOf } from '../../core/news/finding-lifecycle.ts';
 import { findingsOfUnmanaged } from '../../core/news/findings.ts';
@@ -46,7 +45,7 @@ export async function withDangers(
   const found = leftOutPolicies.length === 0 ? undefined : await watcher?.findGrants(query);
   const isIgnored = (urn: string) => ignoredOf(request, urn, 'untracked', []).ignored !== null;
   const counted = found?.grants.filter(({ urn }) => !isIgnored(urn));
-  const grants = groupBy(counted ?? [], ({ resource }) => resource);
+  const grants = Map.groupBy(counted ?? [], ({ resource }) => resource);
   const unread = new Set(found?.diagnostics.map((one) => one.unread?.grantsOn));
   const catalogue = request.catalogues.get(provider);
   const ownedPublic = [...all.owned.values()]
@@ -116,7 +115,7 @@ function dangerOfGrant(found: UncoveredGrant): OrphanDanger {
 }
 
 function distinct(dangers: readonly OrphanDanger[]): readonly OrphanDanger[] {
-  return [...groupBy(ranked(dangers), ({ text }) => text).values()].flatMap((alike) => alike.slice(0, 1));
+  return [...Map.groupBy(ranked(dangers), ({ text }) => text).values()].flatMap((alike) => alike.slice(0, 1));
 }
 
 export function dangerousFirst<Resource extends Judged>(resources: readonly Resource[]): readonly Resource[] {

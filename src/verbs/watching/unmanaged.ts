@@ -3,7 +3,6 @@ import type { UnmanagedReport } from '../../core/documents/authors-and-unmanaged
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Sighted, UncoveredGrant, WithSpentIgnores } from '../../core/documents/reports.ts';
 import { type Gap, plainGap } from '../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../core/graph.ts';
 import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
 import { dearestFirst } from '../../core/prices/price.ts';
 import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
@@ -166,7 +165,7 @@ function searchesOf(request: UnmanagedRequest): { searches: readonly Search[]; s
     ofLog.map((group) => [group, { provider: group.provider, place: { around: group.owned }, reader: group.reader }]),
   );
   for (const [provider, { owned, places }] of placed.filter(([provider]) => !isSkipped(provider)))
-    for (const [key, same] of groupBy(places, ({ settings }) => JSON.stringify(settings))) {
+    for (const [key, same] of Map.groupBy(places, ({ settings }) => JSON.stringify(settings))) {
       const settings = same[0]?.settings ?? {};
       // A place that the log's resources share is searched once.
       const shared = ofLog.find((group) => group.provider === provider && hasSettings(group.settings, settings));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/graph.ts';
 import type { View } from '../model/view.ts';
 import { block } from '../text.ts';
 import { COLOURS, drawingOf, membersOf, type Node } from './drawing.ts';
@@ -13,7 +12,7 @@ export function renderDot(view: View): string {
     `  graph [rankdir=LR, fontname=Helvetica, labelloc=t, labeljust=l, label=${label(captionLines(view, null))}];`,
     `  node [shape=box, style="rounded,filled", fontname=Helvetica, fontsize=11, margin="0.2,0.1", color="${line}", fillcolor="${fill}"];`,
     `  edge [color="${line}", arrowsize=0.7];`,
-    ...[...groupBy(nodes, clusterOf)].flatMap(([name, inside], index) => clusterLines(name, inside, index)),
+    ...[...Map.groupBy(nodes, clusterOf)].flatMap(([name, inside], index) => clusterLines(name, inside, index)),
     ...edges.map(({ from, to, isOrderOnly }) => `  ${from.id} -> ${to.id}${isOrderOnly ? ' [style=dashed]' : ''};`),
     '}',
   ]);

@@ -1,5 +1,4 @@
 // The nodes and edges of a view, for DOT, Mermaid and the page.
-import { groupBy } from '../../core/graph.ts';
 import { DANGERS, type DangerHeading, headingOf } from '../model/danger-kinds.ts';
 import type { Entry, Ink, Resource, Section, View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
@@ -72,7 +71,7 @@ export function toneOf({ ink, status }: Entry, section: Section): Tone {
 /** One for each resource that has an entry. The first entry counts, except in a log. */
 export function membersOf(view: View): readonly Member[] {
   const byKey = new Map(view.resources().map((resource) => [resource.key, resource]));
-  const dangers = groupBy(view.dangers, ({ name, resource = name }) => resource);
+  const dangers = Map.groupBy(view.dangers, ({ name, resource = name }) => resource);
   const members = new Map<Resource, Member>();
   for (const section of view.sections) {
     for (const entry of section.entries) {
@@ -107,7 +106,7 @@ function apiOf({ resource }: Member): string {
 /** Names a member's kind, with its API where two APIs use the word: a machine and a database are both an instance. */
 export function kindNames(members: readonly Member[]): (member: Member) => string {
   const withUrn = members.filter(({ resource }) => resource.urn !== null);
-  const namesakes = [...groupBy(withUrn, ({ resource }) => resource.kind)];
+  const namesakes = [...Map.groupBy(withUrn, ({ resource }) => resource.kind)];
   const shared = new Set(namesakes.filter(([, same]) => new Set(same.map(apiOf)).size > 1).map(([kind]) => kind));
   return (member) => (shared.has(member.resource.kind) ? `${apiOf(member)} ` : '') + member.resource.kind;
 }
@@ -133,7 +132,7 @@ export function drawingOf(all: readonly Member[], fits: (drawing: Drawing) => bo
   for (const { folding, nameOf } of FOLDS) {
     if (fits(drawing)) break;
     drawing = connected(
-      groupBy(members, (member) => nameOf(member, kindName(member))),
+      Map.groupBy(members, (member) => nameOf(member, kindName(member))),
       folding,
     );
   }
@@ -208,7 +207,7 @@ const VERBS = ['create', 'update', 'move', 'undelete', 'replace', 'delete', 'ado
 
 /** Counts by `rule`, gravest first. */
 export function tally(members: readonly Pick<Member, 'entry' | 'tone'>[]) {
-  const counts = [...groupBy(members, ({ entry }) => entry.rule)].map(([rule, same]) => ({
+  const counts = [...Map.groupBy(members, ({ entry }) => entry.rule)].map(([rule, same]) => ({
     rule,
     words: ruleWords(rule),
     tone: same[0]?.tone ?? 'plain',

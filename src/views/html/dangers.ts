@@ -1,4 +1,4 @@
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { kindNames } from '../graph/drawing.ts';
 import {
   DANGERS,
@@ -81,7 +81,7 @@ export function dangersSection(view: View, rows: Rows, id = 'dangers', title = '
     const text = 'No dangers found: no deletion, replacement, move, change of roles or known kind of public access.';
     return hasChanges && html`<p class="no-dangers add">${text}</p>`;
   }
-  const kinds = [...groupBy(dangers, headingOf)];
+  const kinds = [...Map.groupBy(dangers, headingOf)];
   const tiles = kinds.map(
     ([kind, members]) =>
       html`<li><a class="tile ${dangerTone(kind)}" href="#${kind}"><b>${totalOf(members)}</b> ${DANGERS[kind].title}</a></li>`,
@@ -120,7 +120,7 @@ function dangerItems(dangers: readonly DangerLine[], rows: Rows): readonly Marku
     const member = rows.named(danger)?.member;
     return roleOf(danger) ?? (member ? kindName(member) : undefined);
   };
-  const alike = [...groupBy(dangers, likenessOf)];
+  const alike = [...Map.groupBy(dangers, likenessOf)];
   const isBroad = ([first]: readonly DangerLine[]) => Number(isSensitiveRole((first && roleOf(first)) ?? ''));
   alike.sort(([x = '', a], [y = '', b]) => isBroad(b) - isBroad(a) || a.length - b.length || compareText(x, y));
   return alike.flatMap(([likeness = 'resource', members]) =>

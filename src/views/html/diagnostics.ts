@@ -1,6 +1,5 @@
 import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, shortList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
 import { escapeText, position } from '../text.ts';
 import { html, type Markup } from './markup.ts';
@@ -11,7 +10,7 @@ const STEPS_LINKED = 8;
 
 /** Repeats are shown once, with their places. Without `rows` it stands inside its step, and does not name it. */
 export function diagnosticList(diagnostics: readonly Diagnostic[], rows: Rows | null): readonly Markup[] {
-  return [...groupBy(sortDiagnostics(diagnostics), diagnosticKey).values()].flatMap((repeats) => {
+  return [...Map.groupBy(sortDiagnostics(diagnostics), diagnosticKey).values()].flatMap((repeats) => {
     const [item] = repeats;
     if (item === undefined) return [];
     const { severity, code, summary, detail, operation, hint, retryable } = item;

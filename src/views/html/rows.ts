@@ -1,7 +1,7 @@
 // Every entry of a view as a row of the page, with the links between rows.
 
 import type { HierarchyNode } from '../../core/documents/hierarchy.ts';
-import { append, groupBy } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
 import { type DangerHeading, type DangerLine, headingOf } from '../model/danger-kinds.ts';
 import type { Entry, Section, StepEntry, View } from '../model/view.ts';
@@ -52,7 +52,7 @@ export class Rows {
   constructor(view: View) {
     this.members = membersOf(view);
     const members = new Map(this.members.map((member) => [member.entry, member]));
-    const dangers = groupBy(view.dangers, ({ name }) => name);
+    const dangers = Map.groupBy(view.dangers, ({ name }) => name);
     this.all = view.sections.flatMap((section, at) =>
       section.entries.map((entry, index) => {
         const member = members.get(entry) ?? null;

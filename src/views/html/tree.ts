@@ -1,7 +1,6 @@
 // Organisations, folders and projects, each with what changes in it.
 
 import type { HierarchyNode } from '../../core/documents/hierarchy.ts';
-import { groupBy } from '../../core/graph.ts';
 import { dangersAmong, TONES, tally } from '../graph/drawing.ts';
 import { foldsOf } from '../model/folds.ts';
 import { gravestFlags } from './dangers.ts';
@@ -26,7 +25,7 @@ export function treeSection(rows: Rows): Content {
   const branch = (inside: readonly Row[], depth: number): Content => {
     const own = inside.filter(({ path }) => path.length === depth);
     const deeper = inside.filter(({ path }) => path.length > depth);
-    const inner = [...groupBy(deeper, ({ path }) => `${path[depth]?.kind} ${path[depth]?.name}`).values()]
+    const inner = [...Map.groupBy(deeper, ({ path }) => `${path[depth]?.kind} ${path[depth]?.name}`).values()]
       .flatMap((members) => {
         const place = members[0]?.path[depth];
         return place === undefined ? [] : { place, members };
@@ -56,7 +55,7 @@ export function treeSection(rows: Rows): Content {
 
 /** One row for each line that the tree has if all its places are open. */
 function shownLines(rows: readonly Row[]): readonly Row[] {
-  const byPlace = groupBy(
+  const byPlace = Map.groupBy(
     rows.filter(({ isQuiet }) => !isQuiet),
     ({ path }) => JSON.stringify(path),
   );

@@ -1,6 +1,5 @@
 // The resources that go with a container stand under its delete.
 
-import { groupBy } from '../../core/graph.ts';
 import {
   type Fold,
   foldsOf,
@@ -33,7 +32,7 @@ export function contentsByContainer(entries: readonly StepEntry[]): ReadonlyMap<
     const container = containers.get(address);
     return container === undefined ? address : outermost(container);
   };
-  return groupBy(carried, ({ step }) => outermost(step.address));
+  return Map.groupBy(carried, ({ step }) => outermost(step.address));
 }
 
 export function contentLines(

@@ -1,7 +1,6 @@
 // The dangers of folded steps say once what they share. Each role and each resource is still named.
 
 import { hintText } from '../../core/command-hints.ts';
-import { groupBy } from '../../core/graph.ts';
 import { type DangerLine, headingOf } from '../model/danger-kinds.ts';
 import { addressList } from '../model/plan/stopped-steps.ts';
 
@@ -21,13 +20,13 @@ export function joinedDangers(
     const shared = owners.has(danger) ? sharedText(danger) : undefined;
     return shared === undefined ? danger : [headingOf(danger), owners.get(danger), shared].join('\n');
   };
-  const lines = [...groupBy(dangers, keyOf).values()].flatMap((members) => {
+  const lines = [...Map.groupBy(dangers, keyOf).values()].flatMap((members) => {
     const [first] = members;
     return first === undefined || members.length < FEWEST_JOINED
       ? members
       : joined({ ...first, name: owners.get(first) ?? first.name }, members);
   });
-  return [...groupBy(lines, (line) => `${headingOf(line)} ${line.name}`).values()].flat();
+  return [...Map.groupBy(lines, (line) => `${headingOf(line)} ${line.name}`).values()].flat();
 }
 
 function sharedText({ grant, halves }: DangerLine): string | undefined {

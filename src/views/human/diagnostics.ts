@@ -2,7 +2,6 @@ import type { Severity } from '../../core/codes/entry.ts';
 import { type Hint, hintText, joinHints } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, inOwnFile, isError, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
-import { groupBy } from '../../core/graph.ts';
 import { withSourcesInWords } from '../../core/secrets/secret-sources.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -119,9 +118,11 @@ export function renderDiagnostics(diagnostics: readonly Diagnostic[], style: Sty
 export function diagnosticsBlock(diagnostics: readonly Diagnostic[], style: Style, isCounted: boolean): string {
   if (diagnostics.length === 0) return '';
   const sorted = sortDiagnostics(diagnostics);
-  const groups = [...groupBy(sorted, diagnosticKey).values()];
-  const counts = [...groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) => count(length, severity));
-  const lines = [...groupBy(groups, (repeats) => mistakeOf(repeats) ?? repeats).values()].flatMap((alike) =>
+  const groups = [...Map.groupBy(sorted, diagnosticKey).values()];
+  const counts = [...Map.groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) =>
+    count(length, severity),
+  );
+  const lines = [...Map.groupBy(groups, (repeats) => mistakeOf(repeats) ?? repeats).values()].flatMap((alike) =>
     alike.length < FEWEST_AT_ONE_PLACE
       ? alike.flatMap((repeats) => [...diagnosticLines(repeats, '', style), ''])
       : [...variantLines(alike.flat(), style), ''],
@@ -185,7 +186,7 @@ export function renderRefusal(
 
 /** For a window that the table does not fit: each step with its fields, as in a plan. */
 function linesByStep(rows: readonly (readonly string[])[], width: number): readonly string[] {
-  return [...groupBy(rows, ([address]) => address)].flatMap(([address, fields]) => {
+  return [...Map.groupBy(rows, ([address]) => address)].flatMap(([address, fields]) => {
     const changes = fields.map(([, field = '', then = '', now = '']) =>
       changeDetail(field, ...differingParts(then, now, width - 8)),
     );

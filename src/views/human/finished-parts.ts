@@ -1,6 +1,5 @@
 import type { EngineEvent } from '../../core/documents/events.ts';
 import { type AppliedStep, isPending } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { nameOfFold } from '../model/folds.ts';
 import { outcomeClass } from '../model/plan/outcome.ts';
@@ -56,7 +55,7 @@ export class FinishedParts {
   }
 
   #openSteps(): ReadonlyMap<string, OpenStep> {
-    const steps = groupBy(this.#pending, (address) => this.#stepOf(address));
+    const steps = Map.groupBy(this.#pending, (address) => this.#stepOf(address));
     const opened = ([first = '', ...others]: readonly string[]): OpenStep => {
       const named = (address: string) => ({ name: this.#nameOf(address) });
       return { name: nameOfFold([named(first), ...others.map(named)]), left: others.length + 1, done: [] };

@@ -3,7 +3,6 @@
 
 import { commandIn, type Hint, hintText, isMention, joinHints, mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, detailText, shortList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';
 import { unrepeatedDetails } from '../model/drop-repeats.ts';
@@ -138,7 +137,7 @@ export function withFailuresFolded(view: View): View {
 
 function withBriefs(sections: readonly Section[]): readonly Section[] {
   const briefOf = (section: Section) => (section.layout === 'steps' ? undefined : section.brief);
-  return [...groupBy(sections, (section) => briefOf(section) ?? section).values()].flatMap(([first]): Section[] => {
+  return [...Map.groupBy(sections, (section) => briefOf(section) ?? section).values()].flatMap(([first]): Section[] => {
     if (first === undefined) return [];
     const details = briefOf(first);
     return [details ? { layout: 'verbatim', title: first.title, entries: [entry('', { details })] } : first];
@@ -230,7 +229,7 @@ function followersByRoot(
     const root = cause && rootOf(cause);
     if (root !== undefined && root !== item) causes.set(item, root);
   }
-  return groupBy([...causes.keys()], rootOf);
+  return Map.groupBy([...causes.keys()], rootOf);
 }
 
 /** Folds each group of at least `fewest` entries with one key. An entry without a key stays. */
@@ -240,7 +239,7 @@ function foldsBy(
   fewest: number,
   entryOf: (first: Entry, members: readonly Entry[]) => Entry,
 ): readonly Fold[] {
-  return [...groupBy(entries, keyOf)].flatMap(([key, members]) => {
+  return [...Map.groupBy(entries, keyOf)].flatMap(([key, members]) => {
     const [first] = members;
     const isFolded = key !== undefined && first !== undefined && members.length >= fewest;
     return isFolded ? [{ entry: entryOf(first, members), members }] : [];
@@ -250,7 +249,7 @@ function foldsBy(
 /** A container with contents outside its own module's use is listed, with all its contents below it. */
 function withoutSharedContainers(entries: readonly Entry[], labelOf: Label): readonly Entry[] {
   if (entries.every(({ container }) => container === undefined)) return entries;
-  const families = groupBy(entries, ({ container, resource }) => container ?? resource);
+  const families = Map.groupBy(entries, ({ container, resource }) => container ?? resource);
   const usesOf = (family: readonly Entry[]) => new Set(family.map((item) => outermostUse(labelOf(item))));
   const listed = new Set([...families.values()].filter((family) => usesOf(family).size > 1).flat());
   return entries.filter((item) => !listed.has(item));

@@ -3,7 +3,6 @@
 import { hintText, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, detailText, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { isOfUnreadPolicy } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { memberOf } from '../../core/values/value.ts';
 import { staysForOthers } from '../model/plan/step.ts';
@@ -66,7 +65,7 @@ export function unreadNotes({ step }: StepEntry): readonly Diagnostic[] {
 export function withSharedNotesOnce(view: View): View {
   const steps = view.sections.flatMap((section) => (section.layout === 'steps' ? section.entries : []));
   const moves = steps.flatMap(({ step }) => step.diagnostics.filter(({ code }) => code === 'STEP_MOVED'));
-  const notes = groupBy(new Set([...steps.flatMap(unreadNotes), ...moves]), diagnosticKey);
+  const notes = Map.groupBy(new Set([...steps.flatMap(unreadNotes), ...moves]), diagnosticKey);
   const shared = new Set([...notes.values()].filter(({ length }) => length > 1).flat());
   const offers = sharedOffers(steps, view.labels);
   if (shared.size + offers.size === 0) return view;
@@ -97,7 +96,7 @@ function withSharedOnce(view: View, isOfMany: (item: Entry, one: Diagnostic) => 
   const remarks = view.sections
     .flatMap<Entry>(({ entries }) => entries)
     .flatMap((item) => item.diagnostics.filter((one) => isOfMany(item, one)));
-  const shared = new Map([...groupBy(remarks, diagnosticKey)].filter(([, { length }]) => length > 1));
+  const shared = new Map([...Map.groupBy(remarks, diagnosticKey)].filter(([, { length }]) => length > 1));
   if (shared.size === 0) return view;
   const without = <Owner extends Pick<Entry, 'diagnostics'>>(owner: Owner): Owner => ({
     ...owner,
@@ -120,7 +119,7 @@ export function withUncheckedGrantsOnce(view: View): View {
       ? `${one.code} denied`
       : withoutNames(diagnosticKey(one).replaceAll(placeOf(one), ''), [placeOf(one)]);
   const unchecked = view.diagnostics.filter((one) => isOfUnreadPolicy(one) && placeOf(one) !== '');
-  const groups = [...groupBy(unchecked, causeOf).values()].filter(({ length }) => length > 1);
+  const groups = [...Map.groupBy(unchecked, causeOf).values()].filter(({ length }) => length > 1);
   const joined = groups.flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const alike = first.unread?.isDenied ? 'A permission is also missing for' : 'The same holds for';
@@ -140,14 +139,14 @@ function sharedOffers(steps: readonly StepEntry[], labels: View['labels']): Read
       return [own, { ...own, detail, address, urn: null }] as const;
     }),
   );
-  const groups = [...groupBy(notes, ([, common]) => diagnosticKey(common)).values()];
+  const groups = [...Map.groupBy(notes, ([, common]) => diagnosticKey(common)).values()];
   // The elements of one loop have one note already.
   return new Map(groups.filter((group) => new Set(group.map(([own]) => detailText(own))).size > 1).flat());
 }
 
 /** The groups of items that have one cause, and are large enough to be told once. */
 export function withOneCause<Item>(items: readonly Item[], causeOf: (item: Item) => string | undefined) {
-  return [...groupBy(items, causeOf)]
+  return [...Map.groupBy(items, causeOf)]
     .filter(([cause, { length }]) => cause !== undefined && length >= FEWEST_WITH_ONE_CAUSE)
     .map(([, group]) => group);
 }

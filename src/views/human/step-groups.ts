@@ -1,5 +1,4 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { isAtOrBelow } from '../../core/value-paths.ts';
 import { omit } from '../../core/values/value.ts';
 import { isOfField } from '../model/details.ts';
@@ -23,7 +22,7 @@ export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
   const byAddress = new Map(steps.map((item) => [item.step.address, item]));
   const needs = ({ step }: StepEntry) =>
     step.depends_on.map((address) => byAddress.get(address)).filter((item) => item !== undefined);
-  const loops = [...groupBy(steps, loopKey).values()];
+  const loops = [...Map.groupBy(steps, loopKey).values()];
   const loopOf = new Map<StepEntry, readonly StepEntry[]>();
   for (const loop of loops) for (const item of loop) loopOf.set(item, loop);
   const ordered = dependenciesFirst(loops, (loop) => loop.flatMap(needs).map((item) => loopOf.get(item) ?? loop));

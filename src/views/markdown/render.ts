@@ -1,6 +1,5 @@
 import { type Advice, hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 import { isUrn, withoutKeys } from '../../core/steps/address.ts';
 import { joinedDangers } from '../human/danger-folds.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
@@ -165,7 +164,7 @@ function dangerParts(dangers: readonly DangerLine[], { sections }: View): readon
 /** The broadest roles stand first. So that many leave room for the rest, those who gain the same one share a line. */
 function withMembersJoined(dangers: readonly DangerLine[]): readonly DangerLine[] {
   if (dangers.length <= SHORT_LIST || dangers[0]?.heading !== 'broad-role') return dangers;
-  const alike = groupBy(dangers, (danger) => (danger.grant ? danger.grant.role + danger.grant.after : danger));
+  const alike = Map.groupBy(dangers, (danger) => (danger.grant ? danger.grant.role + danger.grant.after : danger));
   return [...alike.values()].flatMap((group) => {
     const [first] = group;
     const members = new Set(group.map(({ grant }) => grant?.before.replace(/ gains $/, '')));
@@ -200,7 +199,10 @@ function withShortPath(parts: readonly string[]): readonly string[] {
 function tree(rows: readonly (readonly string[])[]): readonly string[] {
   const splittable = rows.filter(({ length }) => length > 1);
   const leaves = rows.filter(({ length }) => length <= 1).flat();
-  const groupings = (splittable[0] ?? []).map((_, at) => ({ at, groups: groupBy(splittable, (row) => row[at] ?? '') }));
+  const groupings = (splittable[0] ?? []).map((_, at) => ({
+    at,
+    groups: Map.groupBy(splittable, (row) => row[at] ?? ''),
+  }));
   const [fewest] = groupings.sort((a, b) => a.groups.size - b.groups.size);
   if (fewest === undefined) return leaves;
   const branches = [...fewest.groups].flatMap(([shared, group]) => {
@@ -315,7 +317,7 @@ function listItem({ name, text, details, remarks }: Entry): string {
 }
 
 function byAuthor(entries: readonly Entry[], linesOf: (heads: readonly string[]) => readonly string[]) {
-  const groups = groupBy(entries, ({ author }) => author);
+  const groups = Map.groupBy(entries, ({ author }) => author);
   return [...groups].flatMap(([author, own]) => {
     const lines = linesOf(own.map((item) => clipped(entryHead(item))));
     return !author && groups.size === 1
@@ -326,7 +328,7 @@ function byAuthor(entries: readonly Entry[], linesOf: (heads: readonly string[])
 
 /** Names the shared start of paths once. */
 function byFolder(heads: readonly string[]): readonly string[] {
-  return [...groupBy(heads, (head) => /^\S*\//.exec(head)?.[0] ?? '')].flatMap(([start, own]) =>
+  return [...Map.groupBy(heads, (head) => /^\S*\//.exec(head)?.[0] ?? '')].flatMap(([start, own]) =>
     start === '' || own.length === 1 ? own : [start, ...own.map((head) => ` ${head.slice(start.length)}`)],
   );
 }
@@ -334,7 +336,7 @@ function byFolder(heads: readonly string[]): readonly string[] {
 const MARKS = { error: '❌', warning: '⚠️', note: 'ℹ️' } as const;
 
 function diagnosticItems(diagnostics: readonly Diagnostic[], clip: Clip): readonly string[] {
-  return [...groupBy(sortDiagnostics(diagnostics), diagnosticKey).values()].flatMap((repeats) => {
+  return [...Map.groupBy(sortDiagnostics(diagnostics), diagnosticKey).values()].flatMap((repeats) => {
     const [item] = repeats;
     if (item === undefined) return [];
     const places = repeats.flatMap(({ source, address, urn }) => [source && position(source), address ?? urn]);

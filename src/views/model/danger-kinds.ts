@@ -1,7 +1,6 @@
 import type { DangerKind } from '../../core/changes/dangers.ts';
 import type { Hint } from '../../core/command-hints.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
 
 /**
  * A key is `public-access` for programs, but people would take that for access by everybody. A grant that a search
@@ -99,7 +98,7 @@ export const isSensitiveRole = (role: string) => SENSITIVE_ROLE.test(role);
  * off the first screen, so the long ones follow the short ones, and the ordinary grants, which most plans have, come last.
  */
 export function inReviewOrder(dangers: readonly DangerLine[]): Record<'first' | 'last', readonly DangerLine[]> {
-  const groups = [...groupBy(dangers, headingOf)];
+  const groups = [...Map.groupBy(dangers, headingOf)];
   const placeOf = ([heading, { length }]: (typeof groups)[number]) => {
     if (heading === 'broad-role') return -1;
     return length <= SHORT_LIST ? 0 : DANGERS[heading].isPlain ? length + dangers.length : length;
@@ -111,7 +110,7 @@ export function inReviewOrder(dangers: readonly DangerLine[]): Record<'first' | 
 }
 
 export function dangerGroups(dangers: readonly DangerLine[]) {
-  return [...groupBy(dangers, headingOf)].map(([heading, members]) => ({ ...DANGERS[heading], members }));
+  return [...Map.groupBy(dangers, headingOf)].map(([heading, members]) => ({ ...DANGERS[heading], members }));
 }
 
 /** The diagnostics that none of the dangers prints. */

@@ -5,7 +5,6 @@ import { distinctHints, type Hint, hintText, joinHints } from '../../core/comman
 import { contentsSentence, type Diagnostic } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import { stackList } from '../../core/steps/reason-phrases.ts';
 import { topField } from '../../core/value-paths.ts';
@@ -124,7 +123,7 @@ export function withoutQuoted<Step extends PlanStep>(
   dangers: readonly DangerLine[],
   { startsWithDangers }: Pick<Detail, 'startsWithDangers'> = {},
 ): readonly Step[] {
-  const quoting = groupBy(
+  const quoting = Map.groupBy(
     dangers.filter(({ quotes }) => quotes?.length),
     ({ name }) => name,
   );
@@ -145,7 +144,7 @@ export function driftDangerLines(
   names?: ResourceNames,
   startsWithDangers = false,
 ): readonly DangerLine[] {
-  const remarks = groupBy(report.diagnostics, ({ urn }) => urn);
+  const remarks = Map.groupBy(report.diagnostics, ({ urn }) => urn);
   const isShort = names?.showsUrns === false;
   const lines = report.resources.flatMap((item) => {
     const { urn, stack, dangers = [], source = null } = item;
@@ -154,35 +153,37 @@ export function driftDangerLines(
     const quotesOf = (danger: Danger) => remarks.get(urn)?.filter((one) => isQuotedBy(danger, one)) ?? [];
     // No entry has a dropped field, or the words of a quoted warning.
     const isInEntry = (danger: Danger) => isShort && danger.kind !== 'dropped-field' && quotesOf(danger).length === 0;
-    return [...groupBy(dangers, (danger) => (isInEntry(danger) ? danger.kind : danger)).values()].flatMap((alike) => {
-      const [danger] = alike;
-      if (danger === undefined) return [];
-      const { kind, path } = danger;
-      const what = escapeText(isInEntry(danger) ? [...new Set(alike.map(withoutValues))].join(', ') : danger.text);
-      const valued = isInEntry(danger) && startsWithDangers ? escapeText(withTheirValues(alike)) : what;
-      const detail = kind === 'dropped-field' ? escapeText(path ?? '') : what;
-      const quotes = quotesOf(danger);
-      const places = quotes.length === 0 ? report.place_names : undefined;
-      const author = kind === 'dropped-field' || isShort ? '' : lastAuthorText(item, now, places);
-      // A field that many steps have dropped is told once, so its text is the same for all.
-      const subject = named === undefined || kind === 'dropped-field' ? '' : `${named.titledWords(places)}: `;
-      const sentence = withCodesAndHints(
-        `${subject}${hintText(titledProse(valued, places, valuesOf(item), { byClause: true }))}${author}`,
-        quotes,
-      );
-      const line = {
-        kind,
-        name,
-        resource: urn,
-        text: hintText(sentence),
-        sentence,
-        parts: [name, detail],
-        source,
-        quotes,
-      };
-      // A grant has no path.
-      return kind === 'role-gained' && path !== null ? { ...line, ...WIDER_ACCESS } : line;
-    });
+    return [...Map.groupBy(dangers, (danger) => (isInEntry(danger) ? danger.kind : danger)).values()].flatMap(
+      (alike) => {
+        const [danger] = alike;
+        if (danger === undefined) return [];
+        const { kind, path } = danger;
+        const what = escapeText(isInEntry(danger) ? [...new Set(alike.map(withoutValues))].join(', ') : danger.text);
+        const valued = isInEntry(danger) && startsWithDangers ? escapeText(withTheirValues(alike)) : what;
+        const detail = kind === 'dropped-field' ? escapeText(path ?? '') : what;
+        const quotes = quotesOf(danger);
+        const places = quotes.length === 0 ? report.place_names : undefined;
+        const author = kind === 'dropped-field' || isShort ? '' : lastAuthorText(item, now, places);
+        // A field that many steps have dropped is told once, so its text is the same for all.
+        const subject = named === undefined || kind === 'dropped-field' ? '' : `${named.titledWords(places)}: `;
+        const sentence = withCodesAndHints(
+          `${subject}${hintText(titledProse(valued, places, valuesOf(item), { byClause: true }))}${author}`,
+          quotes,
+        );
+        const line = {
+          kind,
+          name,
+          resource: urn,
+          text: hintText(sentence),
+          sentence,
+          parts: [name, detail],
+          source,
+          quotes,
+        };
+        // A grant has no path.
+        return kind === 'role-gained' && path !== null ? { ...line, ...WIDER_ACCESS } : line;
+      },
+    );
   });
   return ranked(lines);
 }

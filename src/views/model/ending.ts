@@ -2,7 +2,6 @@
 
 import { type Advice, type Hint, splitAtLines } from '../../core/command-hints.ts';
 import { type Gap, type GapReason, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../core/graph.ts';
 import { escapeHint } from '../text.ts';
 import { failureWarnings, notCheckedWords } from './gap-words.ts';
 import { type Detail, type Line, lineText, NOT_CHECKED, type View, wantsEverything } from './view.ts';
@@ -116,7 +115,7 @@ function trimmed(prose: Hint): Advice {
 }
 
 function nextLines(next: readonly NextStep[]): readonly Line[] {
-  return [...groupBy(next, ({ label }) => lineText(label))].flatMap(([text, steps]) => [
+  return [...Map.groupBy(next, ({ label }) => lineText(label))].flatMap(([text, steps]) => [
     steps[0]?.label ?? text,
     ...distinct(steps.flatMap(({ lines = [] }) => lines)),
   ]);

@@ -1,7 +1,7 @@
 // Tells the parts of one step together, in every report for people. An entry without a `part` is never folded, and
 // none has one under `-v` or in a format for programs.
 
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { innerAddresses, isUrn, isWithin, withoutKeys } from '../../core/steps/address.ts';
 import { count, displayWidth, hanging } from '../text.ts';
 import { type EntryDetail, isOfField } from './details.ts';
@@ -30,7 +30,9 @@ export function foldsOf<Item>(
     const { name, sign, rule, cells, part } = one;
     return [withoutKeys(name), sign, rule, cells?.outcome, part.kind, part.fields === undefined].join('\n');
   };
-  return [...groupBy(items, keyOf).values()].flatMap(([first, ...rest]) => (first ? [[first, ...rest] as const] : []));
+  return [...Map.groupBy(items, keyOf).values()].flatMap(([first, ...rest]) =>
+    first ? [[first, ...rest] as const] : [],
+  );
 }
 
 /** Several parts go by their step's name. The keys of a module's use stay if all have them. */
@@ -94,7 +96,7 @@ const phrase = (...words: readonly string[]) => words.filter((word) => word !== 
 
 /** `3 Pub/Sub topics of projects/shop`, and then their names. */
 function nameTable(total: string, all: readonly Cells[]): Table {
-  const places = [...groupBy(all, ({ where }) => where)].map(([where, own]) => {
+  const places = [...Map.groupBy(all, ({ where }) => where)].map(([where, own]) => {
     const names = own.map(({ what }) => what).sort(compareText);
     return { of: led('of', where), names: names.join(', ') };
   });
@@ -117,7 +119,7 @@ function grantTable(total: string, all: readonly Cells[]): Table {
   const differsOnlyInMembers = all.every((cells) =>
     COLUMNS.every((key) => key === 'who' || cells[key] === all[0]?.[key]),
   );
-  const byMembers = groupBy(blocksOf(all), ({ who }) => who.join('\n'));
+  const byMembers = Map.groupBy(blocksOf(all), ({ who }) => who.join('\n'));
   const rows = [...byMembers.values()].flatMap((blocks): readonly TableRow[] => {
     const members = common.who === '' ? (blocks[0]?.who ?? []) : [];
     const texts = blocks.map(afterMembers);
@@ -151,14 +153,14 @@ function blocksOf(all: readonly Cells[]): readonly Block[] {
 
 function joinedIn(column: keyof Cells, blocks: readonly Block[]): readonly Block[] {
   const others = (block: Block) => JSON.stringify(COLUMNS.map((key) => key !== column && block[key]));
-  return [...groupBy(blocks, others).values()].flatMap((alike) =>
+  return [...Map.groupBy(blocks, others).values()].flatMap((alike) =>
     alike.slice(0, 1).map((first) => ({ ...first, [column]: [...new Set(alike.flatMap((one) => one[column]))] })),
   );
 }
 
 /** Names the parent of several resources once: `3 topics of projects/shop: mails, orders, refunds`. */
 function placeList(names: readonly string[]): string {
-  const siblings = groupBy(names, (name) => FULL_NAME.exec(name)?.slice(1, 3).reverse().join(' of ') ?? '');
+  const siblings = Map.groupBy(names, (name) => FULL_NAME.exec(name)?.slice(1, 3).reverse().join(' of ') ?? '');
   const lists = [...siblings].map(([parent, own]) =>
     parent === '' || own.length === 1
       ? own.join(', ')

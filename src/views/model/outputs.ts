@@ -1,6 +1,5 @@
 import { shortList } from '../../core/diagnostics.ts';
 import type { OutputChange, Plan } from '../../core/documents/plan.ts';
-import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { rewording } from '../../core/values/readable-unknowns.ts';
 import { hideSensitive, hidingOf } from '../../core/values/terraform-outputs.ts';
@@ -50,7 +49,7 @@ type Publishing = Pick<Plan, 'output_changes'>;
 
 /** One section for each stack whose published outputs change. It names the stacks that need them. */
 export function outputChangeSections({ output_changes = [] }: Publishing): readonly EntrySection[] {
-  return [...groupBy(output_changes, ({ stack }) => stack)].map(([stack, changes]) => {
+  return [...Map.groupBy(output_changes, ({ stack }) => stack)].map(([stack, changes]) => {
     const users = changes[0]?.needed_by ?? [];
     const title = `Published outputs of stack ${stack}${users.length === 0 ? '' : `, needed by ${users.join(', ')}`}`;
     return list(escapeText(title), 'change', changes.map(changeEntry));
@@ -103,5 +102,5 @@ export function outputCounts({ output_changes = [] }: Publishing): readonly stri
     if (outcome === undefined) return `to ${PLANNED[change]}`;
     return outcome === 'kept' ? 'not published' : DONE[change];
   };
-  return [...groupBy(output_changes, wordsOf)].map(([words, { length }]) => `${count(length, 'output')} ${words}`);
+  return [...Map.groupBy(output_changes, wordsOf)].map(([words, { length }]) => `${count(length, 'output')} ${words}`);
 }

@@ -1,5 +1,4 @@
 // A sentence that is true of many findings is said once.
-import { groupBy } from '../../core/graph.ts';
 import { ABSENT_AUTHORS } from './authors.ts';
 import { type DangerLine, totalOf } from './danger-kinds.ts';
 import type { EntryDetail } from './details.ts';
@@ -9,7 +8,7 @@ const MANY = 4;
 
 /** Joins the unmanaged resources that have the same danger, and still names each. */
 export function withSharedDangersOnce(dangers: readonly DangerLine[]): readonly DangerLine[] {
-  const alike = groupBy(dangers, (one) => (one.shortName === undefined ? one : `${one.kind} ${one.text}`));
+  const alike = Map.groupBy(dangers, (one) => (one.shortName === undefined ? one : `${one.kind} ${one.text}`));
   return [...alike.values()].flatMap((members) => {
     const [first] = members;
     if (first === undefined || members.length < MANY) return members;

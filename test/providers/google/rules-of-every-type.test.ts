@@ -1,6 +1,5 @@
 // Finds, in the API tables, each rule that one kind has for a type's member and another kind lacks.
 import { expect, test } from 'vitest';
-import { groupBy } from '../../../src/core/graph.ts';
 import { CURATED, GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { within } from '../../../src/providers/google/generic/model/common-rules.ts';
 import { Field } from '../../../src/providers/google/generic/model/field.ts';
@@ -119,7 +118,7 @@ function lackedRules({ kind, object }: Use, sibling: Use): readonly string[] {
 }
 
 test('a kind has each rule that another kind has for the same type, or a reason to lack it', () => {
-  const byService = [...groupBy(USES, ({ object }) => object.collection.service).values()];
+  const byService = [...Map.groupBy(USES, ({ object }) => object.collection.service).values()];
   const lacked = byService.flatMap((uses) => uses.flatMap((use) => uses.flatMap((other) => lackedRules(use, other))));
   expect([...new Set(lacked)].sort()).toEqual(Object.values(EXCEPTIONS).flat().sort());
 });

@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, inject, test } from 'vitest';
-import { groupBy } from '../../../src/core/graph.ts';
 import type { PlanDocument } from '../../support/cloud/contract.ts';
 import { emulatedFolder } from '../../support/cloud/emulated-life.ts';
 import { RECIPES, VARIABLES } from '../../support/scenes/recipes.ts';
@@ -24,7 +23,7 @@ test('a policy reads the fields that Google sets unasked, or says that it cannot
     samples.find(({ reading }) => reading === 'wrong') ??
     samples.find(({ reading }) => reading === 'untold') ??
     samples[0];
-  const fields = [...groupBy(found, ({ name }) => name).values()].flatMap((samples) => worst(samples) ?? []);
+  const fields = [...Map.groupBy(found, ({ name }) => name).values()].flatMap((samples) => worst(samples) ?? []);
   const [right = [], untold = [], wrong = []] = (['right', 'untold', 'wrong'] as const).map((reading) =>
     fields.filter((field) => field.reading === reading),
   );

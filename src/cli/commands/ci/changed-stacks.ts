@@ -6,7 +6,6 @@ import {
   type StackSelection,
   selectedForJob,
 } from '../../../core/documents/stack-selection.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { sha256Hex } from '../../../core/values/value.ts';
 import { SILENT_LISTENER } from '../../../library/caller.ts';
 import { EXIT } from '../../../library/exit-codes.ts';
@@ -148,7 +147,7 @@ function uncheckedLines({ stacks }: StackSelection): readonly string[] {
 
 /** Stacks with the same reason share a line. */
 function reasonLines(selection: StackSelection, quote: Quote): readonly string[] {
-  const byReason = groupBy(selectedForJob(selection), ({ reason }) => reasonWords(reason, quote));
+  const byReason = Map.groupBy(selectedForJob(selection), ({ reason }) => reasonWords(reason, quote));
   return [...byReason].map(([words, stacks]) => `${stacks.map(({ name }) => quote(name)).join(', ')}: ${words}`);
 }
 

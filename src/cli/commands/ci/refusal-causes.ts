@@ -9,7 +9,6 @@ import {
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
 import { otherReleaseText, progressText, variableListsText } from '../../../core/documents/stale-digest.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { reviewedAt } from '../../../forge/plan-comment.ts';
@@ -55,7 +54,7 @@ export async function whyStale(
 /** A sentence for each file that a later merge has changed. */
 function laterEdits(stacks: readonly ComparedStack[]): readonly string[] {
   const edits = stacks.flatMap(({ name, changedLater }) => (changedLater ? { name, edit: changedLater } : []));
-  const byEdit = groupBy(edits, ({ edit }) => editWords(edit));
+  const byEdit = Map.groupBy(edits, ({ edit }) => editWords(edit));
   return [...byEdit]
     .slice(0, MOST_DETAILS)
     .map(([words, all]) => `A later merge has ${words} ${codeList(all.map(({ name }) => name))}.`);
@@ -153,7 +152,7 @@ function mismatchText(
     progress?.replaced ?? [],
     (list) => `Leave out ${code('--replace')} for ${list}: that is done.`,
   );
-  const work = [...groupBy(steps, (step) => step.work)].map(([word, all]) => {
+  const work = [...Map.groupBy(steps, (step) => step.work)].map(([word, all]) => {
     const addresses = all.map(({ address }) => address);
     return `${word} ${codeList(addresses, MOST_DETAILS)}`;
   });

@@ -1,6 +1,5 @@
 // Describes the keys of a playbook, from the tables that check them and that the manual prints.
 import * as z from 'zod/mini';
-import { groupBy } from '../../../core/graph.ts';
 import { INPUT_KEYS } from '../../../playbook/modules/input-keys.ts';
 import { GUARD } from '../../../playbook/syntax/guard.ts';
 import { DEFAULTS_KEYS, LOOP_KEYS, ROOT_KEYS, SHORT_STEP_KEYS, TOOL_KEYS } from '../../../playbook/syntax/keys.ts';
@@ -59,7 +58,10 @@ export function explainKey(subject: string) {
 function meaningsOf(key: string, mappings: readonly Mapping[]) {
   const all = mappings.filter(({ keys }) => Object.hasOwn(keys, key));
   const effective = all.filter(({ keys }) => keys[key] !== null);
-  const byMeaning = groupBy(effective.length > 0 ? effective : all, ({ keys }) => keys[key]?.description ?? NO_EFFECT);
+  const byMeaning = Map.groupBy(
+    effective.length > 0 ? effective : all,
+    ({ keys }) => keys[key]?.description ?? NO_EFFECT,
+  );
   return [...byMeaning].map(([description, owners]) => ({
     // Nearly every key of a step may stand under `tool` too, which only NoETL's users need to know.
     places: owners.filter(({ keys }) => keys !== TOOL_KEYS || owners.length === 1).map(({ noun }) => noun),

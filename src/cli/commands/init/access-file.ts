@@ -14,7 +14,6 @@ import {
   YAMLSeq,
 } from 'yaml';
 import type { AccessEntry, PipelineAccess } from '../../../core/documents/pipeline-access.ts';
-import { groupBy } from '../../../core/graph.ts';
 
 const LISTS = 'permissions';
 const LISTS_NOTE = ' Roles share a list as long as they need the same permissions.';
@@ -97,7 +96,7 @@ function copyOf<T extends YAMLMap | YAMLSeq>(node: T): T {
 /** The file's roles come first, so that they keep their lists. */
 function rolesIn({ present, added, unneeded }: AccessChange): readonly Role[] {
   const byRole = (entries: readonly AccessEntry[]) =>
-    groupBy(entries.filter(isPermission), ({ keys }) => JSON.stringify(keys));
+    Map.groupBy(entries.filter(isPermission), ({ keys }) => JSON.stringify(keys));
   const valuesOf = (entries: readonly AccessEntry[] = []) => [...new Set(entries.map(({ value }) => value))];
   const unneededOf = byRole(unneeded);
   return [...byRole([...present, ...added])].map(([id, own]) => ({
@@ -127,7 +126,7 @@ function shareLists(document: Document, roles: readonly Role[]): readonly Listed
     const list = isAlias(node) ? node.resolve(document) : node;
     return isSeq(list) ? list : null;
   };
-  const groups = [...groupBy(roles, sharingKey).values()].map((group) => {
+  const groups = [...Map.groupBy(roles, sharingKey).values()].map((group) => {
     const former = group.flatMap((role) => listOf(role) ?? []);
     const own = former.find((list) => !taken.has(list) && lists.items.some(({ value }) => value === list));
     taken.add(own);

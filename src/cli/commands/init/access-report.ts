@@ -1,5 +1,4 @@
 import type { AccessEntry } from '../../../core/documents/pipeline-access.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import type { AccessUpdate } from './access.ts';
 import { isPermission, type ListedRole } from './access-file.ts';
@@ -48,9 +47,9 @@ function entryLines(
   wrap: Wrap,
   listedRoles: readonly ListedRole[] = [],
 ): readonly string[] {
-  return [...groupBy(entries, ({ keys }) => keys[0])].flatMap(([environment, own]) => [
+  return [...Map.groupBy(entries, ({ keys }) => keys[0])].flatMap(([environment, own]) => [
     `  ${environment}`,
-    ...[...groupBy(own, titleOf)].flatMap(([name, listed]) => {
+    ...[...Map.groupBy(own, titleOf)].flatMap(([name, listed]) => {
       const role = listedRoles.find(({ keys }) => keys.join() === listed[0]?.keys.join());
       if (role?.isRetired) return wrap(`${name}: the role's own line, not the list that it names`, '    ');
       const title = role === undefined ? name : `${name}, in the list ${role.list}`;
@@ -72,9 +71,9 @@ function titleOf({ keys: [, list, place, identity] }: AccessEntry): string {
 
 /** YAML, indented for pasting. */
 function proposalLines(proposals: AccessUpdate['proposals']): readonly string[] {
-  return [...groupBy(proposals, ({ place }) => place)].flatMap(([place, onPlace]) => [
+  return [...Map.groupBy(proposals, ({ place }) => place)].flatMap(([place, onPlace]) => [
     `    ${place}:`,
-    ...[...groupBy(onPlace, ({ identity }) => identity)].flatMap(([identity, own]) => [
+    ...[...Map.groupBy(onPlace, ({ identity }) => identity)].flatMap(([identity, own]) => [
       `      ${identity}:`,
       ...own.map(({ role, mark }) => `        - ${role}${mark === undefined ? '' : ` # ${mark}`}`),
     ]),

@@ -3,7 +3,6 @@ import { type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../../core/documents/plan.ts';
 import type { TipConflict } from '../../../core/documents/stack-selection.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { publishedBy, type StackRow } from '../../../core/log/stack-rows.ts';
 import { isUrn } from '../../../core/steps/address.ts';
@@ -45,7 +44,7 @@ export function withComingOutputs({ stackRows }: Planning, { outputs = [] }: Pla
   const coming = outputs.filter((one) => !one.unknown && !one.secret && one.change !== 'withdraw');
   return withOutputs(
     stackRows,
-    [...groupBy(coming, ({ stack }) => stack)].map(([name, changes]) => ({
+    [...Map.groupBy(coming, ({ stack }) => stack)].map(([name, changes]) => ({
       name,
       outputs: Object.fromEntries(changes.map((change) => [change.name, change.after])),
     })),

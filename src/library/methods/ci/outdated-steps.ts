@@ -5,7 +5,6 @@ import { type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { isPending } from '../../../core/documents/plan.ts';
 import type { TipConflict } from '../../../core/documents/stack-selection.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { claimsOn, stackName } from '../../../core/log/fold.ts';
 import { isUnreadAddress } from '../../../core/steps/needed-outputs.ts';
@@ -192,7 +191,7 @@ async function changedSteps(job: ComparedJob): Promise<readonly Diagnostic[]> {
     if (step === undefined || !later.stack?.forms.has(step.form)) changed.push({ stack, name: address });
     else compareToo(await stepsUsedBy(job, stack, step.item, runs.get(key)));
   }
-  return [...groupBy(changed, ({ stack }) => stack)].map(([stack, all]) =>
+  return [...Map.groupBy(changed, ({ stack }) => stack)].map(([stack, all]) =>
     edited(
       stack,
       all.map(({ name }) => name),
@@ -295,7 +294,7 @@ async function changedRemovals({ own, tip, pending, planning }: ComparedJob): Pr
   const prunes = pending.filter(({ item }) => item.isPruned && !item.declaration.isByAuthority);
   const keyOf = (urn: string) => planning.ownership.keyOf(urn);
   const found: Diagnostic[] = [];
-  for (const [stack, runs] of groupBy(prunes, (run) => stackOfRun(own, run))) {
+  for (const [stack, runs] of Map.groupBy(prunes, (run) => stackOfRun(own, run))) {
     const pruned = new Set(runs.map(({ urn, address }) => keyOf(urn ?? address)));
     const [before, after] = [(await own.load(stack)).stack?.loaded, (await tip.load(stack)).stack?.loaded];
     if (before === undefined || after === undefined) continue;

@@ -2,7 +2,6 @@ import { CLOUD_NAMES } from '../../../core/cloud-names.ts';
 import { infra, type Word } from '../../../core/command-hints.ts';
 import type { UnmanagedReport } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { OrphansReport } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { claimsOn, forStack, type OwnershipModel } from '../../../core/log/fold.ts';
 import { playbooksIn } from '../../../core/steps/step.ts';
@@ -45,8 +44,8 @@ async function importsOf(run: OpenedCall, unmanaged: UnmanagedReport, model: Own
     if (found.length === 0) continue;
     const { homeOf } = await CLOUDS[provider].scopes();
     const owned = [...model.owned.values()].filter((one) => one.provider === provider);
-    const claims = groupBy(owned.flatMap(claimsOn), homeOf);
-    const byScope = groupBy(found, ({ home = '' }) => flags.from ?? home);
+    const claims = Map.groupBy(owned.flatMap(claimsOn), homeOf);
+    const byScope = Map.groupBy(found, ({ home = '' }) => flags.from ?? home);
     for (const scope of [...byScope.keys()].sort()) {
       // A Google folder's resources are in its projects.
       const homes = new Set([scope, ...(byScope.get(scope) ?? []).flatMap(({ home }) => home ?? [])]);

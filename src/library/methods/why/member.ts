@@ -1,7 +1,6 @@
 import { DiagnosticError } from '../../../core/diagnostics.ts';
 import type { AccessReport } from '../../../core/documents/access-report.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
 import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { findGrants } from '../../../verbs/watching/grants.ts';
@@ -63,7 +62,7 @@ async function unownedGrants(call: Call, logged: Logged): Promise<readonly Found
   const claims = [...state.model.owned.values()].flatMap(claimsOn);
   const query = { all: state.model, leaveOut: null, includesKept: true, now: host.now() };
   const found: FoundGrants[] = [];
-  for (const [stack, mine] of groupBy(claims, (claim) => claim.stack)) {
+  for (const [stack, mine] of Map.groupBy(claims, (claim) => claim.stack)) {
     if ((flags.stack ?? stack) !== stack) continue;
     const lenders = given === null ? ((await orWarn(call, lendersOf(call, workspace.config, stack))) ?? []) : [given];
     const { authOf } = authorityOf(call, workspace, lenders, target);

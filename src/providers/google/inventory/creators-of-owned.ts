@@ -1,5 +1,4 @@
 // Judges the resources that a stack owns, by what the log and the run know of them. It sends no request.
-import { groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import type { ClaimedOrigins } from '../../../core/steps/catalogue.ts';
 import { type JsonObject, lazily, objectOf, textAt } from '../../../core/values/value.ts';
@@ -19,7 +18,7 @@ function nameOf({ lastDesired, resourceId }: Identified): string {
 
 export function claimedOrigins(all: readonly Identified[]): ClaimedOrigins {
   const logged = lazily(() => new Map(all.map((one) => [nameOf(one), objectOf(one.lastDesired)])));
-  const lists = lazily(() => groupBy(logged().values(), (fields) => listNameOf(textAt(fields, 'name'))));
+  const lists = lazily(() => Map.groupBy(logged().values(), (fields) => listNameOf(textAt(fields, 'name'))));
   const around: Surroundings = {
     fieldsOf: async (asset, name = asset.name) => (name === asset.name ? asset.attributes : (logged().get(name) ?? {})),
     policyOf: async () => ({}),

@@ -1,5 +1,5 @@
 import { diagnostic, shortList } from '../../../core/diagnostics.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import { type JsonObject, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
@@ -226,7 +226,7 @@ export class GenericFinder implements Finder {
 function withDistinctNames(all: readonly Found[]): readonly Found[] {
   const key = all[0]?.list.rules.naming.qualifiedBy;
   if (key === undefined) return all;
-  const byName = groupBy(all, ({ name }) => name);
+  const byName = Map.groupBy(all, ({ name }) => name);
   const isShared = ({ name, body }: Found) => byName.get(name)?.length !== 1 && textAt(body, key) !== '';
   return all.map((one) => (isShared(one) ? { ...one, name: `${one.name}@${one.body[key]}` } : one));
 }

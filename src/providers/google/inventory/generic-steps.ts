@@ -1,5 +1,4 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
 import { isBelow, mapLeaves, valueAt } from '../../../core/value-paths.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
@@ -70,7 +69,7 @@ export function genericSteps(
     const isFoundByUnique = item.list.rules.naming.foundBy === undefined;
     return { item, fields, places, byKey, urn: found && ((isFoundByUnique && found.uniqueUrn) || found.urn) };
   });
-  const byUrn = groupBy(drafts, ({ urn }) => urn);
+  const byUrn = Map.groupBy(drafts, ({ urn }) => urn);
   // Two resources with the same natural key can only be told apart by their names.
   return drafts.map(({ item, fields, places, byKey, urn }) =>
     stepOf(kind, item, byKey !== null && byUrn.get(urn)?.length === 1 ? byKey : { name: item.name, ...fields }, places),

@@ -3,7 +3,7 @@
 import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList, withLead } from '../../../core/diagnostics.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import type { Survey } from '../definition/listing.ts';
 import { idOf } from '../names.ts';
 import type { FailedRead } from '../read-kit/cached-reads.ts';
@@ -66,7 +66,7 @@ export function refusalWarnings(refused: readonly RefusedList[]): readonly Diagn
   // An API that only a searched project lacks has no remedy. The report still names its kinds as not searched.
   const told = refused.filter(({ disabled }) => disabled?.isCallers !== 'unknown' || disabled.consumer === callers);
   const sorted = told.toSorted((a, b) => compareText(a.kind ?? '', b.kind ?? '') || compareText(a.place, b.place));
-  return [...groupBy(sorted, ({ cause }) => cause).values()].flatMap((group) => {
+  return [...Map.groupBy(sorted, ({ cause }) => cause).values()].flatMap((group) => {
     const [searches, lists] = [group.filter(({ kind }) => kind === null), group.filter(({ kind }) => kind !== null)];
     const reason = reasonOf(group);
     if (reason === null) return [];
@@ -111,14 +111,14 @@ function callersProject(all: readonly DisabledApi[]): string | undefined {
 
 /** Its command is only for the caller's own project. A searched project should not get an API that it does not use. */
 function disabledWarning(all: readonly DisabledApi[], first: Diagnostic): Diagnostic {
-  const projects = [...groupBy(all, ({ consumer }) => consumer)].map(([consumer, own]) => ({
+  const projects = [...Map.groupBy(all, ({ consumer }) => consumer)].map(([consumer, own]) => ({
     consumer,
     id: own.find(({ project }) => project !== consumer)?.project ?? consumer,
     apis: distinct(own.map(({ api }) => api)),
   }));
   const named = callersProject(all);
   const callers = projects.find(({ consumer }) => consumer === named);
-  const sentences = [...groupBy(projects, (one) => one === callers).values()].map((some) => {
+  const sentences = [...Map.groupBy(projects, (one) => one === callers).values()].map((some) => {
     const apis = distinct(some.flatMap((one) => one.apis));
     const where = `${some.length === 1 ? 'project' : 'projects'} ${shortList(some.map(({ id }) => id))}`;
     return `${shortList(apis)} ${apis.length === 1 ? 'is' : 'are'} disabled in the ${where}.`;

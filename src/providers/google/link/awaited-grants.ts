@@ -1,7 +1,7 @@
 // No field names a grant, yet a resource may not work without it. Such a step waits for the grant's step, so that a
 // refused grant leaves the resource as it was.
 
-import { append, groupBy } from '../../../core/graph.ts';
+import { append } from '../../../core/graph.ts';
 import { display, isMap, referencesIn, textAt, type Value } from '../../../core/values/value.ts';
 import { PUBLIC_MEMBERS } from '../iam/members.ts';
 import type { Draft } from './folder-references.ts';
@@ -39,7 +39,7 @@ export function awaitedGrants(ensures: readonly Draft[], { parentOf, namedBy }: 
   };
   const toAccount = new Map<string, Draft[]>();
   for (const grant of grants) for (const account of accountsIn(memberOf(grant))) append(toAccount, account, grant);
-  const onResource = groupBy(grants, parentOf);
+  const onResource = Map.groupBy(grants, parentOf);
   const identities = new Map(ensures.map((draft) => [draft, identitiesOf(draft)]));
 
   for (const user of ensures.filter(mayNeedGrants)) {

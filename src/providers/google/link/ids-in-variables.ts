@@ -1,5 +1,4 @@
 // `TOPIC=order-events`: a variable whose whole value is the id of a resource in its own project.
-import { groupBy } from '../../../core/graph.ts';
 import { isJsonObject, type Json, lazily, listOf, textAt } from '../../../core/values/value.ts';
 import { NAMED_IN_VARIABLES } from '../services/unmanaged-uses.ts';
 import { lastId } from '../tables/names.ts';
@@ -11,7 +10,7 @@ const VARIABLES = /^env$|env_?vars$|variables$|^substitutions$/i;
 export function variableIndex(candidates: readonly Known[]): (user: Known) => readonly Known[] {
   const keyOf = ({ resource, desired }: Known, id: string) => `${resource?.order.project?.(desired)} ${id}`;
   const index = lazily(() =>
-    groupBy(
+    Map.groupBy(
       candidates.filter(({ resource }) => NAMED_IN_VARIABLES.includes(resource?.type ?? '')),
       (one) => keyOf(one, lastId(one.resourceId ?? '')),
     ),

@@ -1,4 +1,4 @@
-import { append, groupBy } from '../../../core/graph.ts';
+import { append } from '../../../core/graph.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
 import { display, isMap, referencesIn, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
@@ -40,7 +40,7 @@ export class Order {
     const written = drafts.toSorted((a, b) => a.step.index - b.step.index);
     const inProjects = written.filter((draft) => draft.project !== '' && !isRead(draft));
     this.#orderFolders(written);
-    for (const members of groupBy(inProjects, ({ project }) => project).values()) this.#orderProject(members);
+    for (const members of Map.groupBy(inProjects, ({ project }) => project).values()) this.#orderProject(members);
     for (const draft of written.filter(isEnsure)) {
       const project = this.#projects.get(draft.resource?.order.afterProject?.(draft.desired) ?? '');
       if (project !== undefined) this.#edges.addUnlessCyclic(draft, project);
@@ -100,8 +100,8 @@ export class Order {
   }
 
   #orderProject(members: readonly Draft[]): void {
-    const ensures = groupBy(members.filter(isEnsure), stageOf);
-    const deletes = groupBy(members.filter(isDelete), stageOf);
+    const ensures = Map.groupBy(members.filter(isEnsure), stageOf);
+    const deletes = Map.groupBy(members.filter(isDelete), stageOf);
     this.#chain(ensures, PROJECT_STAGES);
     this.#chain(deletes, PROJECT_STAGES.toReversed());
     this.#chain(ensures, ['billing', 'resource']);
@@ -155,7 +155,7 @@ export class Order {
   }
 
   #orderUses(ensures: readonly Draft[], index: ReadonlyMap<string, readonly Draft[]>): void {
-    const contents = groupBy([...this.#parents.keys()], (draft) => this.#parents.get(draft));
+    const contents = Map.groupBy([...this.#parents.keys()], (draft) => this.#parents.get(draft));
     for (const draft of ensures) {
       const used = alsoUsedBy(draft, seenFrom(draft, index)).filter((other) => other !== this.#parents.get(draft));
       const inUsed = used.filter(isUsedWithContents).flatMap((holder) => contents.get(holder) ?? []);
@@ -188,7 +188,7 @@ export class Order {
 
   #orderSiblingDeletes(deletes: readonly Draft[]): void {
     const parentName = ({ desired }: Draft) => parentNameOf(textAt(desired, 'name'));
-    const siblings = groupBy(deletes, (draft) => `${draft.spec.resourceType} ${parentName(draft)}`);
+    const siblings = Map.groupBy(deletes, (draft) => `${draft.spec.resourceType} ${parentName(draft)}`);
     for (const draft of deletes.filter(({ resource }) => resource?.order.deletedAfter !== undefined)) {
       const earlier = siblings.get(`${draft.resource?.order.deletedAfter} ${parentName(draft)}`) ?? [];
       for (const { address } of earlier) append(this.#soft, draft, address);
@@ -272,7 +272,7 @@ export class Order {
   /** A read also waits for its project, its API and the steps that ensure what it reads, wherever they are written. */
   #awaitWrites(drafts: readonly Draft[]): void {
     const linked = (draft: Draft) => ({ ...draft, desired: withIds(draft, this.#places).desired });
-    const ensures = groupBy(drafts.filter(isEnsure).map(linked), ({ spec }) => spec.service);
+    const ensures = Map.groupBy(drafts.filter(isEnsure).map(linked), ({ spec }) => spec.service);
     const apis = byName(drafts.filter((draft) => isEnsure(draft) && stageOf(draft) === 'apis'));
     for (const read of drafts.filter(isRead)) {
       const subject = linked(read);

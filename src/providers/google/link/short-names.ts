@@ -1,7 +1,6 @@
 // A short name is completed in the step's own project and place. Other steps never change that, but they can show a slip.
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isOfSamePlaybook, type Step } from '../../../core/steps/step.ts';
 import { lastField } from '../../../core/value-paths.ts';
 import { textAt } from '../../../core/values/value.ts';
@@ -30,7 +29,7 @@ export function misplacedShortNames(drafts: readonly Named[]): readonly Diagnost
   const declaring = drafts.filter((draft) => draft.spec.kind !== 'delete' && nameOf(draft) !== '');
   const declared: Declared = {
     byAddress: new Map(declaring.map((draft) => [draft.step.address, draft])),
-    byId: groupBy(declaring, (draft) => withoutPlace(nameOf(draft))),
+    byId: Map.groupBy(declaring, (draft) => withoutPlace(nameOf(draft))),
   };
   return drafts.flatMap(({ step, shortNames = [] }) =>
     shortNames.flatMap((short) => {

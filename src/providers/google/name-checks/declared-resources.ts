@@ -1,6 +1,5 @@
 // The resources that a run's steps declare, and the one that a wrong name probably means.
 
-import { groupBy } from '../../../core/graph.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
 import { isKnown, isUnknown, lazily, objectOf, once, textAt, type Value } from '../../../core/values/value.ts';
 import { nearestDeclared, type Suggestion } from '../../kit/nearest-declared.ts';
@@ -34,8 +33,8 @@ export class DeclaredNames {
 
   constructor(steps: readonly NamingStep[]) {
     const declaring = () => steps.filter(({ spec }) => spec.kind === 'ensure');
-    this.#byKind = lazily(() => groupBy(declaring(), ({ spec }) => spec.resourceType));
-    this.#byCollection = lazily(() => groupBy(declaring(), (one) => collectionOf(nameOf(one))));
+    this.#byKind = lazily(() => Map.groupBy(declaring(), ({ spec }) => spec.resourceType));
+    this.#byCollection = lazily(() => Map.groupBy(declaring(), (one) => collectionOf(nameOf(one))));
     this.#projects = lazily(() => new Set(steps.flatMap(projectsOf)));
     this.#byAddress = lazily(() => new Map(steps.map((one) => [one.step.address, one])));
   }
@@ -47,11 +46,11 @@ export class DeclaredNames {
     // `US` and `us` are one location.
     const keyOf = (name: string) =>
       afterProject(mainName(service, name)).replace(/^\/locations\/[A-Z]+/, (place) => place.toLowerCase());
-    const byName = groupBy(named, (one) => keyOf(nameOf(one)));
+    const byName = Map.groupBy(named, (one) => keyOf(nameOf(one)));
     return {
       named,
       stepsLike: (name: string) => byName.get(keyOf(name)) ?? [],
-      byStepName: lazily(() => groupBy(named, ({ step }) => lastId(step.name))),
+      byStepName: lazily(() => Map.groupBy(named, ({ step }) => lastId(step.name))),
       lateEndings: [...new Set(all.filter(({ desired }) => !isKnown(desired['name'] ?? null)).map(knownEnding))],
     };
   });
@@ -100,7 +99,7 @@ export class DeclaredNames {
     const ipOf = ({ desired, live }: NamingStep) =>
       textAt(desired, 'address') || textAt(objectOf(live?.resource), 'address');
     const kinds = CONVENTIONS.flatMap(({ reservedAddresses = [] }) => reservedAddresses);
-    return groupBy(
+    return Map.groupBy(
       kinds.flatMap((kind) => this.#ofKind(kind).named),
       ipOf,
     );

@@ -1,5 +1,4 @@
 import { sentence } from '../../../core/command-hints.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { lazily, listOf, textAt } from '../../../core/values/value.ts';
 import type { MissingApis, PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
@@ -35,8 +34,8 @@ export class Services {
     this.#reads = reads;
     this.#missing = lazily(() => this.apis.missing(writes, 'everywhere'));
     this.#hasGrants = plan.some((one) => one.change === 'create' && mayGrantOnProject(one));
-    this.#links = groupBy(links, projectOf);
-    this.#linksTo = groupBy(links, accountOf);
+    this.#links = Map.groupBy(links, projectOf);
+    this.#linksTo = Map.groupBy(links, accountOf);
   }
 
   async findings(write: PlannedWrite): Promise<readonly PreflightFinding[]> {

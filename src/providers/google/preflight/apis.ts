@@ -1,5 +1,4 @@
 import { hintText, onRealCloud } from '../../../core/command-hints.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { hostOfService, SHORT_NAMES } from '../../../core/steps/service-short-names.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { MissingApis, Outlook, PlannedStep } from '../../preflight.ts';
@@ -59,7 +58,7 @@ export class Apis {
     this.#context = context;
     this.#projectOfAccount = projectOfAccount(account);
     this.#newProjects = new Set(plan.filter((one) => one.change === 'create' && isContainer(one)).map(containerName));
-    this.#enables = groupBy(plan.filter(isEnable), projectOf);
+    this.#enables = Map.groupBy(plan.filter(isEnable), projectOf);
   }
 
   /** Whether the plan creates the project. */
@@ -161,7 +160,7 @@ export class Apis {
   }
 
   #inWords(missing: readonly ApiInProject[]): Pick<MissingApis, 'detail' | 'hint'> {
-    const groups = [...groupBy(missing, ({ project }) => project)]
+    const groups = [...Map.groupBy(missing, ({ project }) => project)]
       .map(([project, own]) => ({ project, apis: own.map(({ api }) => api).sort() }))
       .sort((a, b) => (a.project < b.project ? -1 : 1));
     const sentences = groups.map(({ project, apis }) => {

@@ -1,6 +1,5 @@
 import { hintText } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import type { PlannedStep, PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
@@ -90,7 +89,7 @@ export class Access {
   }
 
   async #ask(questions: readonly Question[], whom: (question: Question) => string | null | undefined): Promise<void> {
-    const asking = [...groupBy(questions, whom)].map(async ([resource, own]) => {
+    const asking = [...Map.groupBy(questions, whom)].map(async ([resource, own]) => {
       const permissions = own.map(({ permission }) => permission);
       if (resource) this.#answers.set(resource, await testPermissions(this.#preflight.client, resource, permissions));
     });

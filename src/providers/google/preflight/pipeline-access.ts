@@ -7,7 +7,6 @@ import {
   PREVIEWER,
   WATCHER,
 } from '../../../core/documents/pipeline-access.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { lazily } from '../../../core/values/value.ts';
 import { idOf } from '../names.ts';
 import {
@@ -84,7 +83,7 @@ function sharedProjects(environments: readonly EnvironmentNeeds[], pipeline: Pip
         : pipeline.projectsFor(needs.filter(({ mayWrite }) => mayWrite));
     return projects.map((project) => ({ name, applier, project }));
   });
-  return [...groupBy(writers, ({ project }) => project)]
+  return [...Map.groupBy(writers, ({ project }) => project)]
     .filter(([, own]) => new Set(own.map(({ applier }) => applier)).size > 1)
     .map(
       ([project, own]) =>
@@ -119,7 +118,7 @@ class EnvironmentAccess {
     for (const step of this.#environment.needs) this.#proposeOnBucket(step);
     const { newProjects, ownProject } = this.#pipeline;
     const readFrom = ({ place }: StepNeeds) => newProjects.get(place ?? '') ?? place ?? '';
-    for (const [place, steps] of groupBy(this.#needs, readFrom)) this.#grantReads(place, steps);
+    for (const [place, steps] of Map.groupBy(this.#needs, readFrom)) this.#grantReads(place, steps);
     this.#proposeForGuards();
     if (this.#previewProject !== null) return;
     // The jobs check that the APIs which they call are enabled there.
@@ -166,10 +165,11 @@ class EnvironmentAccess {
     const own = this.#pipeline.projectsFor(this.#needs.filter(({ mayWrite }) => mayWrite));
     const isDerived = ({ place, permission }: PlacedWrite) =>
       permission === LINKS_BILLING || (own.includes(place) && (place !== ownProject || fitsOwnProject({ permission })));
-    for (const [place, there] of groupBy(writes.filter(isDerived), (one) => one.place))
+    for (const [place, there] of Map.groupBy(writes.filter(isDerived), (one) => one.place))
       this.#grant(place, applier, place === ownProject ? [OWN_PROJECT_ROLE] : rolesFor(there));
     const foreign = writes.filter((one) => !isDerived(one));
-    for (const [place, there] of groupBy(foreign, (one) => one.holder ?? one.place)) this.#proposeWrites(place, there);
+    for (const [place, there] of Map.groupBy(foreign, (one) => one.holder ?? one.place))
+      this.#proposeWrites(place, there);
   }
 
   #proposeWrites(place: string, writes: readonly PlacedWrite[]): void {
@@ -331,7 +331,7 @@ class EnvironmentAccess {
 
   /** An apply is refused unless it can read the way from a guarded step's project up to the organisation. */
   #proposeForGuards(): void {
-    for (const [organization, steps] of groupBy(this.#needs, ({ guard }) => guard?.requireOrg))
+    for (const [organization, steps] of Map.groupBy(this.#needs, ({ guard }) => guard?.requireOrg))
       if (organization)
         this.#propose(`organizations/${organization}`, this.#environment.applier, [BROWSER.role], steps.slice(0, 1));
   }

@@ -1,5 +1,4 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { PlannedStep } from '../../preflight.ts';
 import { mayBeCaller } from '../iam/own-grants.ts';
@@ -35,7 +34,7 @@ export async function explainRefusedReads(
     const place = permission === undefined ? null : placeToTest(step);
     return permission === undefined || place === null ? [] : { step, permission, place };
   });
-  const asking = [...groupBy(questions, ({ place }) => place)].map(async ([place, own]) => {
+  const asking = [...Map.groupBy(questions, ({ place }) => place)].map(async ([place, own]) => {
     if (place.startsWith('projects/') && (await new Reads(client).project(idOf(place))).kind !== 'ok') return [];
     const held = await testPermissions(
       client,

@@ -1,7 +1,6 @@
 // A new project has no billing account. Google says so only when it refuses the first paid API or resource.
 
 import { advice, type Hint, linesToPaste } from '../../../core/command-hints.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { withoutKeys } from '../../../core/steps/address.ts';
 import { withLikely } from '../../../core/values/declared-results.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
@@ -23,7 +22,7 @@ export function unlinkedProjects(declared: readonly DeclaredStep[]): readonly Un
   const linked = new Set(steps.filter(({ stage }) => stage === 'billing').map(({ project }) => project));
   // Such a link may be that of any project.
   if ([...linked].some((project) => project === null || isNumber(project))) return [];
-  const byProject = groupBy(steps, ({ project }) => project);
+  const byProject = Map.groupBy(steps, ({ project }) => project);
   const unlinked = steps.filter(({ stage, project }) => stage === 'creation' && project && !linked.has(project));
   const isNameFree = unlinked.length === 1 && !declared.some(({ step }) => step.name === 'billing');
   return unlinked.map((own) => {

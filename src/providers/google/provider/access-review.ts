@@ -3,7 +3,6 @@
 
 import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, isError } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { AccessFinding, AccessQuery, AccessWrite } from '../../../core/steps/access-review.ts';
 import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { kindOf } from '../actions.ts';
@@ -30,7 +29,7 @@ export async function reviewAccess({ writes, granted }: AccessQuery, reads: Read
   const effects = writes.map(withEffect);
   const findings = await reviewEffects(effects, granted, reads);
   const isJoin = ({ membership, change }: Effect) => membership !== undefined && change === 'create';
-  const joins = groupBy(effects.filter(isJoin), ({ membership }) => membership?.group);
+  const joins = Map.groupBy(effects.filter(isJoin), ({ membership }) => membership?.group);
   const swapped = effects.filter(({ membership, change }) => change === 'delete' && joins.has(membership?.group));
   if (swapped.length === 0) return findings;
 
@@ -53,8 +52,8 @@ async function reviewEffects(planned: readonly Effect[], granted: AccessQuery['g
     effects.flatMap(({ endsPolicies = [], address }) => endsPolicies.map((name) => [name, address])),
   );
   const indirect = effects.filter(({ endsMember, role }) => endsMember !== undefined || role !== undefined);
-  const direct = groupBy(effects, ({ policy }) => policy);
-  const logged = groupBy(indirect.length === 0 ? [] : granted(), (grant) => textAt(grant, 'resource'));
+  const direct = Map.groupBy(effects, ({ policy }) => policy);
+  const logged = Map.groupBy(indirect.length === 0 ? [] : granted(), (grant) => textAt(grant, 'resource'));
   const edited = effects.flatMap(({ isOwn, policy }) => (isOwn && policy !== undefined ? policy : []));
   const reached = (await reachedPolicies(indirect, logged, reads)).filter((resource) => !ended.has(resource));
   const mustRead = new Set([

@@ -1,5 +1,4 @@
 // A grant to a group gives nothing once the group's members have left.
-import { groupBy } from '../../../core/graph.ts';
 import type { AccessWrite } from '../../../core/steps/access-review.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { AccessEffect } from '../iam/access-effect.ts';
@@ -11,7 +10,7 @@ export type Effect = AccessWrite & AccessEffect;
 
 /** Gives each removal of a member the effect of its group's deletion, if the plan deletes or empties that group. */
 export async function withLeavingMembers(effects: readonly Effect[], reads: Reads): Promise<readonly Effect[]> {
-  const byGroup = groupBy(effects, ({ membership }) => membership?.group);
+  const byGroup = Map.groupBy(effects, ({ membership }) => membership?.group);
   const ends = [...byGroup].map(async ([group, writes]) => {
     if (group === undefined) return [];
     const end = deletionOf(group, effects) ?? (await emptyingOf(group, writes, reads));

@@ -1,7 +1,6 @@
 import { staleBecause } from '../../../core/changes/changed-since-plan.ts';
 import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, isError } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import { interruptedWait } from '../../kit/interrupted-wait.ts';
 import type { WriteOperation } from '../../write-records.ts';
@@ -159,7 +158,7 @@ async function closeAliases(progress: Progress, policy: JsonObject): Promise<boo
     const stored = standIns.members.map((member) => ({ ...grant, member }));
     return stored.every((one) => hasGrant(policy, one)) ? { entry, grant, standIns, stored } : [];
   });
-  const rivals = groupBy(aliases, ({ stored }) => stored.map(grantKey).join());
+  const rivals = Map.groupBy(aliases, ({ stored }) => stored.map(grantKey).join());
   const mixed = [...rivals.values()].filter((all) => all.length > 1 && all[0]?.standIns.areNew).flat();
   for (const alias of aliases)
     if (!mixed.includes(alias)) closeAlias(progress, alias.entry, alias.grant, alias.standIns);

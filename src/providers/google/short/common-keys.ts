@@ -1,6 +1,5 @@
 // Chooses the keys `project`, `region`, `zone` and `labels` for some steps, and writes the steps short under them.
 
-import { groupBy } from '../../../core/graph.ts';
 import { type CommonKeys, PLACE_KEYS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, mapMembers, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { isZone, projectOf, regionOf } from '../tables/names.ts';
@@ -80,7 +79,9 @@ function placesOf(tools: readonly ValueObject[]): CommonKeys {
 }
 
 function mostFrequent(values: readonly string[]): readonly [string, number] {
-  const [[value = '', all = []] = []] = [...groupBy(values, (one) => one)].sort(([, a], [, b]) => b.length - a.length);
+  const [[value = '', all = []] = []] = [...Map.groupBy(values, (one) => one)].sort(
+    ([, a], [, b]) => b.length - a.length,
+  );
   return [value, all.length];
 }
 

@@ -2,7 +2,6 @@
 
 import type { LongStep, Words } from '../../../core/documents/short-form.ts';
 import { expression } from '../../../core/documents/terraform-import.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isSecretField } from '../../../core/secrets/secret-words.ts';
 import {
   isMap,
@@ -143,7 +142,7 @@ function matchesIn(texts: readonly Text[], pattern: RegExp): string[] {
 }
 
 function byFrequency(values: readonly string[]): string[] {
-  return [...groupBy(values, (value) => value)].sort(([, a], [, b]) => b.length - a.length).map(([value]) => value);
+  return [...Map.groupBy(values, (value) => value)].sort(([, a], [, b]) => b.length - a.length).map(([value]) => value);
 }
 
 /** `region`, `region_2`: a name that told the value would be wrong in the next environment. */

@@ -1,5 +1,4 @@
 import type { LongStep } from '../../../core/documents/short-form.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { canonicalJson, display, omit, textAt } from '../../../core/values/value.ts';
 import { inputOf } from './step-accessors.ts';
 
@@ -15,10 +14,10 @@ export function withGroupedGrants<Step extends LongStep>(
     const isListed = role !== '' && withoutValues(role) === role && 'member' in input && notes.length === 0;
     return isListed ? canonicalJson(display({ ...tool, input: omit(input, ['role', 'member']) })) : key;
   };
-  return [...groupBy(steps, placeOf).values()].flatMap((group) => {
+  return [...Map.groupBy(steps, placeOf).values()].flatMap((group) => {
     const [first, second] = group;
     if (first === undefined || second === undefined) return group;
-    const byRole = groupBy(
+    const byRole = Map.groupBy(
       group.map(({ tool }) => inputOf(tool)),
       (input) => textAt(input, 'role'),
     );

@@ -1,5 +1,5 @@
 import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
@@ -83,7 +83,7 @@ export async function lackedBySearch(surveys: readonly Survey[]): Promise<readon
 }
 
 function withApiNames(found: readonly Asset[]): readonly Asset[] {
-  const byType = groupBy(found, ({ type }) => type);
+  const byType = Map.groupBy(found, ({ type }) => type);
   return found.map((asset) => {
     const name = auditNamesOf(asset.service).nameOfAsset?.(asset, (type) => byType.get(type) ?? []) ?? asset.name;
     return name === asset.name ? asset : { ...asset, name };

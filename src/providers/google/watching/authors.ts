@@ -1,5 +1,4 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { AuditTarget, AuthorAnswer, AuthorQuestion } from '../../watcher-port.ts';
 import { mapSome } from '../definition/listing.ts';
@@ -30,7 +29,7 @@ export async function findAuthors(
   });
   const reads = open();
   const homes = await mapSome(asked, async (one) => [one, await homeOf(one.subject, reads)] as const);
-  const byHome = [...groupBy(homes, ([, home]) => home)].filter(([home]) => home !== '');
+  const byHome = [...Map.groupBy(homes, ([, home]) => home)].filter(([home]) => home !== '');
   const answers = new Map<AuditTarget, AuthorAnswer>();
   const searchIn = (home: string) =>
     new LogSearch(home, open, (one, history) => {

@@ -1,5 +1,4 @@
 // Finds the APIs that later reads would lack, so that the first command that a report prints enables those too.
-import { groupBy } from '../../../core/graph.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { mapSome, type Survey } from '../definition/listing.ts';
 import { kindNames } from '../generic/model/collections.ts';
@@ -28,7 +27,7 @@ export async function lackedByResources(
     const doubtful = services.filter((service) => mayLack(`${service}.googleapis.com`));
     return doubtful.map((service) => ({ service, place: `projects/${id}`, survey }));
   });
-  const asked = [...groupBy(uses.flat(), ({ service }) => service).values()].flatMap((all) =>
+  const asked = [...Map.groupBy(uses.flat(), ({ service }) => service).values()].flatMap((all) =>
     all.slice(0, PROJECTS_ASKED),
   );
   const refused = await mapSome(asked, async ({ service, place, survey }) => {

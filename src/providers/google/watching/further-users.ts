@@ -2,7 +2,7 @@
 
 import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import type { PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import {
   type FoundResource,
@@ -93,10 +93,10 @@ async function readGrants(crowd: Crowd, readsAll: boolean) {
 /** The grants as users, and as the access of each finding. */
 function liveGrants(members: readonly Member[], grants: readonly PlacedGrant[]) {
   const holders = new Map(members.map((one) => [policyOf(one), one]));
-  const byMember = groupBy(grants, ({ member }) => member.toLowerCase());
-  const byResource = groupBy(grants, ({ resource }) => resource);
+  const byMember = Map.groupBy(grants, ({ member }) => member.toLowerCase());
+  const byResource = Map.groupBy(grants, ({ resource }) => resource);
   const signIns = new Map(members.flatMap((one) => (one.isUnowned ? signInOf(one) : [])));
-  const actors = groupBy(
+  const actors = Map.groupBy(
     grants.filter((grant) => letsProgramActAs(grant) && !isServiceAgent(grant.member)),
     ({ resource }) => resource,
   );

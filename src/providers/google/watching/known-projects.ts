@@ -1,5 +1,4 @@
 // The projects that a run knows, by number. A service agent's address has only that. Nothing here sends a request.
-import { groupBy } from '../../../core/graph.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import type { LiveGrant } from '../../../core/steps/authoritative-grants.ts';
 import { textAt } from '../../../core/values/value.ts';
@@ -34,6 +33,8 @@ function numberInPolicy(grants: readonly LiveGrant[]): readonly string[] {
     .map(({ desired }) => ({ role: textAt(desired, 'role'), member: textAt(desired, 'member') }))
     .filter(isDefaultGrantOfAgent)
     .flatMap(({ member }) => projectOfAgent(member) ?? []);
-  const [first = [], second = []] = [...groupBy(numbers, (one) => one).values()].sort((a, b) => b.length - a.length);
+  const [first = [], second = []] = [...Map.groupBy(numbers, (one) => one).values()].sort(
+    (a, b) => b.length - a.length,
+  );
   return first.length > second.length ? first.slice(0, 1) : [];
 }

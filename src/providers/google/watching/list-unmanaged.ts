@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/graph.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { type Found, GenericFinder } from '../inventory/generic-finder.ts';
@@ -26,7 +25,7 @@ export async function listUnmanaged(
     return [...resources.map(({ id, asset }) => asset ?? { service, name: id }), ...managed];
   });
   const { resources, leftOut, notSearched, refused, warnings } = await searchScope(scope, survey, query, listed);
-  const byKind = groupBy(resources, ({ kind, asset }) => kind ?? asset.type);
+  const byKind = Map.groupBy(resources, ({ kind, asset }) => kind ?? asset.type);
   const isSecretAt = query.selection === undefined ? mayBeStrangersSecret : mayBeSecret;
   const finder = new GenericFinder(survey, false);
   const kinds = [...byKind].map(async ([kind, group]) => ({

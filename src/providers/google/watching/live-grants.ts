@@ -1,7 +1,6 @@
 // The entries of a live policy, as authoritative steps and `--grants` judge them.
 
 import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { Identified, Placed } from '../../../core/steps/action-spec.ts';
 import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
 import { objectsAt } from '../../../core/value-paths.ts';
@@ -141,9 +140,9 @@ interface QueryIndex {
 }
 
 const indexOf = onceWeakly((query: PolicyQuery): QueryIndex => {
-  const holders = groupBy(query.resources, ({ resourceType, lastDesired }) =>
+  const holders = Map.groupBy(query.resources, ({ resourceType, lastDesired }) =>
     policyResource(`//${serviceOf(resourceType)}.googleapis.com/${textAt(objectOf(lastDesired), 'name')}`),
   );
-  const entries = groupBy(query.resources, ({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
-  return { holders, entries, names: groupBy([...new Set(query.granted)], (name) => shapeOf(name)) };
+  const entries = Map.groupBy(query.resources, ({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
+  return { holders, entries, names: Map.groupBy([...new Set(query.granted)], (name) => shapeOf(name)) };
 });

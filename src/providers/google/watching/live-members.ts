@@ -1,6 +1,5 @@
 // The members of a live group, as authoritative steps and `--grants` judge them.
 
-import { groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
@@ -91,8 +90,8 @@ export async function liveMembers(
 
 /** Returns a function from a membership's URN by member or by name to the URNs that the log has for it. */
 function loggedUrns(owned: readonly Identified[]): (urn: string) => readonly string[] {
-  const byFields = groupBy(owned, ({ lastDesired }) => urnOf(objectOf(lastDesired)));
-  const byId = groupBy(owned, ({ resourceId }) => resourceId && urnOf({ name: resourceId }));
+  const byFields = Map.groupBy(owned, ({ lastDesired }) => urnOf(objectOf(lastDesired)));
+  const byId = Map.groupBy(owned, ({ resourceId }) => resourceId && urnOf({ name: resourceId }));
   return (urn) => [...(byFields.get(urn) ?? []), ...(byId.get(urn) ?? [])].map((one) => one.urn);
 }
 

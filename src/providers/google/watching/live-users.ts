@@ -1,5 +1,4 @@
 // The managed and the left-out resources of a project, as users of its findings. The asset search shows only their names.
-import { groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import { lazily, onceWeakly } from '../../../core/values/value.ts';
 import type { FoundResource, LiveUser } from '../../watcher-port.ts';
@@ -57,9 +56,9 @@ export function crowdsOf(
 ): readonly Crowd[] {
   const mayUse = ({ asset, origin }: Bystander) =>
     !origin?.usesNothing && !isContainer(asset.name) && !USES_NOTHING.test(`${asset.service}/${asset.name}`);
-  const byHome = groupBy(others.filter(mayUse), ({ asset }) => asset.home);
-  const unowned = groupBy([...resources, ...ignored], ({ asset }) => asset.home);
-  const found = groupBy(all, ({ home = '' }) => home);
+  const byHome = Map.groupBy(others.filter(mayUse), ({ asset }) => asset.home);
+  const unowned = Map.groupBy([...resources, ...ignored], ({ asset }) => asset.home);
+  const found = Map.groupBy(all, ({ home = '' }) => home);
   const homes = new Set([...found.keys(), ...unowned.keys(), ...others.map(({ asset }) => asset.home)]);
   return [...homes].map((home) => {
     const findings = found.get(home) ?? [];
@@ -88,7 +87,7 @@ export function listedUsers(crowd: Crowd): readonly LiveUser[] {
 export async function unlistedUsers(crowd: Crowd): Promise<ReadUsers> {
   const isUnread = ({ isUnowned, asset: { listed }, kind }: Member) =>
     !isUnowned && (listed === undefined || isListedInPart(kind, listed.body));
-  const groups = groupBy(crowd.members().filter(isUnread), ({ kind, resource }) => `${kind} ${resource.parent}`);
+  const groups = Map.groupBy(crowd.members().filter(isUnread), ({ kind, resource }) => `${kind} ${resource.parent}`);
   return joined(await mapSome([...groups.values()], (group) => readGroup(group, crowd)));
 }
 
@@ -155,7 +154,7 @@ function userOf({ asset: { name }, ownedAs, origin }: Bystander, live: Found, cr
 }
 
 const byKindAndId = onceWeakly((crowd: Crowd) =>
-  groupBy(crowd.members(), ({ kind, name }) => `${kind} ${lastId(name)}`),
+  Map.groupBy(crowd.members(), ({ kind, name }) => `${kind} ${lastId(name)}`),
 );
 
 /** By its mark, or else by some words of its name. Undefined unless exactly one resource fits. */

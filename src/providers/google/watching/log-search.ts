@@ -1,7 +1,6 @@
 // Google's audit log is slow, and allows 60 calls a minute. So a search asks narrowly, and stops early.
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { MOST_AUTHORS } from '../../../core/documents/authors-and-unmanaged.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { AuthorQuestion } from '../../watcher-port.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
 import { type ActivityQuery, readActivity, type Wanted } from '../services/logging/activity-log.ts';
@@ -123,14 +122,14 @@ function narrowerGroups(query: ActivityQuery, waiting: readonly Asked[], crowd: 
   const goesTooFar = (startOf(waiting) ?? 0) - (query.since ?? 0) > MONTH_MS;
   if (goesTooFar && (page >= FEWEST_PAGES || !waiting.some(isUnowned))) return [waiting];
   if (crowd.length === 0 || page < FEWEST_PAGES) return [];
-  const [busiest] = [...groupBy(crowd, ({ service }) => service)].sort(([, a], [, b]) => b.length - a.length);
-  const groups = [...groupBy(waiting, ({ subject }) => subject.service === busiest?.[0]).values()];
+  const [busiest] = [...Map.groupBy(crowd, ({ service }) => service)].sort(([, a], [, b]) => b.length - a.length);
+  const groups = [...Map.groupBy(waiting, ({ subject }) => subject.service === busiest?.[0]).values()];
   const isSameQuery = groups.length === 1 && JSON.stringify(wantedBy(waiting)) === JSON.stringify(query.wanted);
   return isSameQuery ? [] : groups;
 }
 
 function wantedBy(asked: readonly Asked[]): readonly Wanted[] {
-  return [...groupBy(asked, ({ subject }) => subject.service)].map(([service, group]) => {
+  return [...Map.groupBy(asked, ({ subject }) => subject.service)].map(([service, group]) => {
     const { loggedAs = service, harmlessMethods = [] } = auditNamesOf(service);
     const names = group.flatMap(({ subject }) => [...subject.names, ...subject.loggedUnder]);
     return { serviceName: `${loggedAs}.googleapis.com`, exceptMethods: harmlessMethods, ...byName(service, names) };

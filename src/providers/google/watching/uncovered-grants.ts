@@ -2,7 +2,7 @@ import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import { grantName } from '../../../core/news/nightly-report.ts';
 import type { LiveGrant, PolicyQuery } from '../../../core/steps/authoritative-grants.ts';
@@ -181,7 +181,7 @@ async function homePolicies(
   withProjectId: (name: string) => string,
   reads: Reads,
 ) {
-  const byHome = groupBy(mine, (owned) => withProjectId(subjectOfFact(owned)?.home ?? ''));
+  const byHome = Map.groupBy(mine, (owned) => withProjectId(subjectOfFact(owned)?.home ?? ''));
   const homes = [...byHome].filter(([home]) => PROJECT.test(home) && !named.includes(home));
   const numbers = named.filter((name) => PROJECT.test(name) && isNumber(idOf(name))).map(idOf);
   const resolved = await mapSome(homes, async ([home, [first]]): Promise<Policy | Diagnostic | []> => {
@@ -195,7 +195,7 @@ async function homePolicies(
   });
   const policies = resolved.flat().filter((one) => 'resource' in one);
   return {
-    policies: [...groupBy(policies, ({ resource }) => resource).values()].flatMap((same) => same.slice(0, 1)),
+    policies: [...Map.groupBy(policies, ({ resource }) => resource).values()].flatMap((same) => same.slice(0, 1)),
     diagnostics: resolved.flat().filter((one) => 'code' in one),
   };
 }

@@ -2,7 +2,7 @@ import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut } from '../../../core/documents/inventory.ts';
-import { append, compareText, groupBy } from '../../../core/graph.ts';
+import { append, compareText } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import type { UnmanagedSearch } from '../../watcher-port.ts';
@@ -215,7 +215,7 @@ class Sorter {
     const deleted = survey.projects.filter((project) => !active.has(textAt(project, 'projectId')));
     this.#deletedProjects = new Set(deleted.map(({ projectId }) => `projects/${projectId}`));
     const placeOf = ({ service, home }: Asset, collection: string) => `${service} ${home} ${collection}`;
-    const byPlace = groupBy(assets.values(), (asset) => placeOf(asset, collectionOf(asset.name)));
+    const byPlace = Map.groupBy(assets.values(), (asset) => placeOf(asset, collectionOf(asset.name)));
     this.around = {
       ...liveSurroundings(survey.reads, (read, _kind, name) => this.#unread.set(name, read)),
       declaresList: ({ service, name }) => selection === 'all' || owned.hasSiblingOf(service, name),
@@ -227,7 +227,7 @@ class Sorter {
     const unread = [...this.#unread]
       .sort(([a], [b]) => compareText(a, b))
       .map(([name, read]) => refusedList(collectionOf(name), name, read, this.#survey));
-    return [...groupBy(unread, ({ disabled }) => disabled !== undefined)].flatMap(([isApiOff, group]) => {
+    return [...Map.groupBy(unread, ({ disabled }) => disabled !== undefined)].flatMap(([isApiOff, group]) => {
       const why = group[0]?.why;
       if (why === undefined) return [];
       const names = shortList(group.map(({ place }) => place));

@@ -1,6 +1,5 @@
 // Keys and versions write entries of a secret, and an entry holds one value. So one step at a time may claim it.
 import { type Diagnostic, diagnostic, failure, shortList } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { OwnershipModel } from '../../../core/log/fold.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { display, textAt, type ValueObject } from '../../../core/values/value.ts';
@@ -28,10 +27,12 @@ export async function entryClaims(target: Target, model: OwnershipModel, reads: 
   const rivals = declaredToo(target, wanted, new Set(writers.values()));
   if (rivals.length > 0) return rivals;
   const unknown = unknownEntries(versions, shortDigest(declaration.urn));
-  return [...groupBy(declared, (key) => (wanted.includes(key) ? writers.get(key) : null))].flatMap(([writer, keys]) => {
-    const claims = writer == null ? [] : writtenBy(writer, keys, declaration, model);
-    return claims.length > 0 ? claims : ofUnknownOrigin(keys.filter((key) => unknown.includes(key)));
-  });
+  return [...Map.groupBy(declared, (key) => (wanted.includes(key) ? writers.get(key) : null))].flatMap(
+    ([writer, keys]) => {
+      const claims = writer == null ? [] : writtenBy(writer, keys, declaration, model);
+      return claims.length > 0 ? claims : ofUnknownOrigin(keys.filter((key) => unknown.includes(key)));
+    },
+  );
 }
 
 /** Throws if a rollback of the create with this nonce would remove or spoil an entry that the secret had before. */

@@ -1,6 +1,6 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import { objectOf, sha256Hex } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reader-support.ts';
 import { kindOf } from '../actions.ts';
@@ -31,7 +31,7 @@ export function ownerOfFolder(lives: readonly Live[], folderId: string, given: P
   const claims = lives
     .flatMap(({ labels }) => claimOf(labels) ?? [])
     .filter((claim) => KEYS.every((key) => given[key] === undefined || given[key] === claim[key]));
-  const groups = [...groupBy(claims, (claim) => KEYS.map((key) => claim[key]).join('/'))];
+  const groups = [...Map.groupBy(claims, (claim) => KEYS.map((key) => claim[key]).join('/'))];
   groups.sort(([a, one], [b, other]) => other.length - one.length || compareText(a, b));
   const commonest = groups[0]?.[1][0];
   const guessed = commonest === undefined ? KEYS.filter((key) => given[key] === undefined) : [];
@@ -47,8 +47,8 @@ export function logicalIdsAmong(
   lives: readonly Live[],
   isPart: boolean,
 ): (live: Live) => string | { readonly why: string } {
-  const byLabel = groupBy(lives, ({ labels }) => labels[RESOURCE_LABEL]);
-  const unlabelled = groupBy(byLabel.get(undefined) ?? [], ({ name }) => name);
+  const byLabel = Map.groupBy(lives, ({ labels }) => labels[RESOURCE_LABEL]);
+  const unlabelled = Map.groupBy(byLabel.get(undefined) ?? [], ({ name }) => name);
   return ({ id, kind, name, labels }) => {
     const label = labels[RESOURCE_LABEL];
     if (label !== undefined) {

@@ -2,7 +2,6 @@ import { isIPv4, isIPv6 } from 'node:net';
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
@@ -207,7 +206,7 @@ function excludeEachOther(one: ValueObject, other: ValueObject): boolean {
 
 function besideAlias(sets: readonly LinkedStep[]): readonly Diagnostic[] {
   const known = sets.filter(({ values }) => textAt(values, 'name') !== '' && textAt(values, 'type') !== '');
-  const byName = groupBy(known, ({ values }) => textAt(values, 'name'));
+  const byName = Map.groupBy(known, ({ values }) => textAt(values, 'name'));
   return known.flatMap((alias) => {
     const isInTheWay = (set: LinkedStep) =>
       excludeEachOther(alias.values, set.values) && isSameReference(alias, 'dns_zone_id', set, 'dns_zone_id');

@@ -1,6 +1,5 @@
 // Checks a step against the declared values of other steps, so that no apply creates one and then fails on the other.
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { contains, overlaps } from '../../../core/values/cidr.ts';
 import {
@@ -169,7 +168,7 @@ function rivals(creates: readonly ResourceDraft[], desiredOf: (draft: ResourceDr
   const claims = creates.flatMap((draft) =>
     (draft.definition.links.claims?.(displayObject(desiredOf(draft))) ?? []).map((what) => ({ draft, what })),
   );
-  return [...groupBy(claims, ({ what }) => what).values()].flatMap(([first, ...others]) =>
+  return [...Map.groupBy(claims, ({ what }) => what).values()].flatMap(([first, ...others]) =>
     others
       .filter(({ draft }) => draft.owner.logicalId !== first?.draft.owner.logicalId)
       .map(({ draft, what }) => {

@@ -1,5 +1,4 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { withDeclaredSources } from '../../../core/secrets/secret-sources.ts';
 import type { Declaration, LinkResult } from '../../../core/steps/action-spec.ts';
 import type { Step } from '../../../core/steps/step.ts';
@@ -60,7 +59,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
     ...sameChildren(resources.filter(({ step }) => !unnamed.has(step.address))),
   );
   const deletes = deleteOrder(resources);
-  const byStack = groupBy(resources, ({ step }) => step.selectedStack);
+  const byStack = Map.groupBy(resources, ({ step }) => step.selectedStack);
   const declaredIds = new Map([...byStack].map(([stack, own]) => [stack, own.map(({ owner }) => owner.logicalId)]));
   const inferred = inferredOrder(resources);
   const likely = likelyOrder(resources, inferred);
@@ -208,7 +207,7 @@ function desiredOf({ step, action, owner, definition, values, needs, peers: link
 
 /** Pairs each draft with the first one of the same key. */
 function duplicates(drafts: readonly ResourceDraft[], keyOf: (draft: ResourceDraft) => string) {
-  const groups = groupBy(drafts, keyOf);
+  const groups = Map.groupBy(drafts, keyOf);
   const pairs = drafts.map((draft) => ({ draft, first: groups.get(keyOf(draft))?.[0] ?? draft }));
   return pairs.filter(({ draft, first }) => draft !== first);
 }

@@ -12,7 +12,6 @@ import {
   WATCHER,
   warningWithSteps,
 } from '../../../core/documents/pipeline-access.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { ACTIONS, ALL_KINDS } from '../actions.ts';
@@ -91,7 +90,9 @@ function grantsByReach(own: readonly Need[], all: readonly Need[], applier: stri
     own.some((need) => need.place === place && need.writes.includes(role));
   const isWithin = (grant: PipelineGrant) =>
     written.includes(grant.place) || (folders.includes(grant.place) && !isWrite(grant));
-  const grants = [...groupBy(own, ({ place }) => place)].flatMap(([place, there]) => grantsOn(place, there, applier));
+  const grants = [...Map.groupBy(own, ({ place }) => place)].flatMap(([place, there]) =>
+    grantsOn(place, there, applier),
+  );
   return { written, within: grants.filter(isWithin), beyond: grants.filter((grant) => !isWithin(grant)) };
 }
 
@@ -187,7 +188,7 @@ function includesGrant(all: readonly PipelineGrant[], { place, identity, role }:
 type Writer = Pick<PipelineEnvironment, 'name' | 'applier'> & { readonly place: string };
 
 function sharedFolders(writers: readonly Writer[]): readonly string[] {
-  return [...groupBy(writers, ({ place }) => place)]
+  return [...Map.groupBy(writers, ({ place }) => place)]
     .filter(([, own]) => new Set(own.map(({ applier }) => applier)).size > 1)
     .map(
       ([place, own]) =>
@@ -206,13 +207,13 @@ function sharedNames(environments: readonly PipelineEnvironment[]): readonly War
       const text = `The ${definition.noun} "${name}" is declared in several folders, but its name must be unique in ${definition.naming.uniqueIn}. Put {{ infra.stack }} into the name.`;
       return { step, text };
     });
-  return [...groupBy(named, ({ text }) => text).values()]
+  return [...Map.groupBy(named, ({ text }) => text).values()]
     .filter((same) => new Set(same.map(({ step }) => folderOfStep(step.declaration))).size > 1)
     .flat();
 }
 
 function withSteps(warnings: readonly Warning[]): readonly string[] {
-  return [...groupBy(warnings, ({ text }) => text)].map(([text, own]) =>
+  return [...Map.groupBy(warnings, ({ text }) => text)].map(([text, own]) =>
     warningWithSteps(
       text,
       own.map(({ step }) => step.declaration.address),

@@ -2,7 +2,6 @@
 
 import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reader-support.ts';
@@ -29,7 +28,7 @@ export async function withStaleVersions(
   const variables = objectsAt(live.fields, VARIABLES).filter((one) => unpinned.includes(one['environment_variable']));
   const warnings = [...seen.warnings];
   const omitted: Omission[] = [];
-  for (const [id, ofSecret] of groupBy(variables, (one) => textAt(one, 'id'))) {
+  for (const [id, ofSecret] of Map.groupBy(variables, (one) => textAt(one, 'id'))) {
     const secret = await discovery(() => readUsed(secrets, id, reads));
     const current = secret.kind === 'failed' ? undefined : secret.found?.currentItem;
     const why = secret.kind === 'failed' ? secret.why : undefined;

@@ -1,6 +1,6 @@
 import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/documents/terraform-import.ts';
-import { append, groupBy } from '../../../core/graph.ts';
+import { append } from '../../../core/graph.ts';
 import { type JsonObject, objectOf, omit, unknownOf } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
@@ -88,7 +88,7 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
   const all = storedOf(document);
   // A member and a binding may be the same grant.
   const stored = [
-    ...groupBy(all, (one) => (one.id === '' ? stepKey(one.instance, one.suffix) : draftKey(one))).values(),
+    ...Map.groupBy(all, (one) => (one.id === '' ? stepKey(one.instance, one.suffix) : draftKey(one))).values(),
   ].flatMap((same) => same.slice(0, 1));
   const staying = stayingOf(document);
   // A subnet that stays still tells a node group's zones.
@@ -107,7 +107,7 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
       return typeof live === 'string' ? [] : [live];
     });
     const nameOf = ({ kind, id }: Live) => keys.get(`${kind}/${id}`) ?? id;
-    const folders = [...groupBy(lives, ({ folderId }) => folderId)].map(([id, own]) =>
+    const folders = [...Map.groupBy(lives, ({ folderId }) => folderId)].map(([id, own]) =>
       draftLives(
         own,
         id,

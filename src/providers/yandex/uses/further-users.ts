@@ -2,7 +2,6 @@
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import { mapAt, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reader-support.ts';
@@ -75,8 +74,8 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   ]);
   const names = new Map(lives.filter(isAccount).map(({ id, name }) => [subjectOf(id), `serviceAccount:${name}`]));
   const named = (grant: PlainGrant) => ({ ...grant, member: names.get(grant.member) ?? grant.member });
-  const byMember = groupBy([...grants, ...lives.filter(isDeclarable).flatMap(grantsInAcl)], ({ member }) => member);
-  const byResource = groupBy(grants, ({ resource }) => resource);
+  const byMember = Map.groupBy([...grants, ...lives.filter(isDeclarable).flatMap(grantsInAcl)], ({ member }) => member);
+  const byResource = Map.groupBy(grants, ({ resource }) => resource);
   const grantsOf = (live: Listed) => policiesOn(live).flatMap((policy) => byResource.get(policy) ?? []);
   // Nearly every folder has a deployer that may act as all its accounts, so a grant there holds none.
   const onFolder = policiesOnFolder(place).flatMap((policy) => byResource.get(policy) ?? []);

@@ -1,7 +1,6 @@
 // The facts from which the engine's graph learns who uses what. used-ids.ts says which ids of a response count.
 
 import type { Change } from '../../../core/changes/change.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { Identified, Placed, PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { LiveState, ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import { textsIn } from '../../../core/value-paths.ts';
@@ -100,7 +99,7 @@ function namesOf({ resourceType, resourceId, live }: Candidate): readonly string
 /** A resource acts with the grants of its service accounts, and names only the accounts. A bucket acts as nobody. */
 function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] {
   const grants = all.filter(({ resourceType }) => findKind(resourceType)?.isGrant);
-  const byAccount = groupBy(grants, ({ lastDesired }) => {
+  const byAccount = Map.groupBy(grants, ({ lastDesired }) => {
     const fields = objectOf(lastDesired);
     return textAt(fields, 'service_account_id') || textAt(fields, 'subject').replace(/^serviceAccount:/, '');
   });
@@ -118,7 +117,7 @@ function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] 
  */
 function latestVersionsAmong(candidates: readonly Candidate[], all: readonly Identified[]) {
   const bySecret = <One extends Placed>(resources: readonly One[]) =>
-    groupBy(
+    Map.groupBy(
       resources.filter(({ resourceType }) => isVersion(resourceType)),
       ({ lastDesired }) => textAt(objectOf(lastDesired), 'lockbox_id'),
     );

@@ -1,7 +1,6 @@
 // Ranges and members are compared in clear, also where a state marks them. The stored ones are among the state's
 // secrets. The live ones are hidden here, after they have been judged.
 import type { DriftEntry, DriftReport, UncoveredGrant } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { memberAt, textsIn } from '../../../core/value-paths.ts';
 import { parseCidr } from '../../../core/values/cidr.ts';
 import { OTHER_SECRET, REDACTED } from '../../../core/values/redaction-marks.ts';
@@ -72,7 +71,7 @@ function hiderOfEntry({ urn, desired }: DriftEntry): Hide {
 }
 
 function hidersOfMembers(grants: readonly UncoveredGrant[]): readonly (readonly [string, Hide])[] {
-  const byRole = groupBy(grants, ({ resource, role, condition }) => JSON.stringify([resource, role, condition]));
+  const byRole = Map.groupBy(grants, ({ resource, role, condition }) => JSON.stringify([resource, role, condition]));
   return [...byRole.values()].flatMap((same) =>
     same.map(({ urn, member }, at) => {
       const forms = [member, member.toLowerCase(), encodeURIComponent(member)];

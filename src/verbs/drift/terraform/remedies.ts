@@ -2,7 +2,6 @@ import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
 import type { ChangedPlace, DriftEntry, DriftReport, TerraformRemedies } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { showsHidden } from '../../../core/news/findings.ts';
 import { isAtOrBelow, isRelated, valueAt, withoutPositions } from '../../../core/value-paths.ts';
 import { listOf, objectOf } from '../../../core/values/value.ts';
@@ -79,7 +78,7 @@ export function changedPlacesOf(
   return states.flatMap(({ name: state, dependencies }) => {
     const addresses = [...new Set(places.flatMap((place) => (place.state === state ? place.address : [])))];
     const needs = addresses.flatMap((user) => dependencies.get(user)?.map((block) => ({ user, block })) ?? []);
-    const byBlock = groupBy(needs, ({ block }) => withoutPositions(block));
+    const byBlock = Map.groupBy(needs, ({ block }) => withoutPositions(block));
     return addresses.map((address) => ({
       state,
       address,

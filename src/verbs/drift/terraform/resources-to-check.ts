@@ -2,7 +2,6 @@
 import type { FoundFields } from '../../../core/changes/baseline.ts';
 import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isBelow } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { readSessions } from '../../../ownership/cloud-readers.ts';
@@ -30,7 +29,7 @@ interface Compared {
 /** The resources of the states that the run selects. Throws DiagnosticError for an unknown target. */
 export async function findStateSubjects(request: CheckRequest, { states, compared }: Compared) {
   const [claimed, sessions] = [new Ownership(request.catalogues, request.state.model), readSessions()];
-  const governed = groupBy(
+  const governed = Map.groupBy(
     states.flatMap((state) => state.governed),
     ({ name }) => name,
   );

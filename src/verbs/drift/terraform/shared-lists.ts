@@ -5,7 +5,6 @@ import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { type Danger, dangersBetween, described, ranked } from '../../../core/changes/dangers.ts';
 import type { DriftEntry } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { elementAtEnd, isAtOrBelow, memberAt, valueAt, withValue } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
@@ -31,10 +30,10 @@ export function withListParts(
       };
     }),
   );
-  const byParent = groupBy(parts, ({ parent }) => parent);
+  const byParent = Map.groupBy(parts, ({ parent }) => parent);
   const claims = states.flatMap((state) => state.claims);
   const wanted = new Set(claims.filter(({ isOfParent }) => isOfParent).map(nameOf));
-  const inStates = groupBy(
+  const inStates = Map.groupBy(
     claims.filter((one) => one.isCompared && !one.isOfParent && wanted.has(nameOf(one))),
     nameOf,
   );

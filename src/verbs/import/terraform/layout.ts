@@ -1,5 +1,5 @@
 import type { TranslationStep } from '../../../core/documents/terraform-import.ts';
-import { type Edges, groupBy } from '../../../core/graph.ts';
+import type { Edges } from '../../../core/graph.ts';
 import { objectOf, type ValueObject } from '../../../core/values/value.ts';
 import type { SectionText, StepText } from '../../../playbook/syntax/write-playbook.ts';
 import { RESERVED_NAMES } from '../../../playbook/template/variable-names.ts';
@@ -26,7 +26,7 @@ export function layOut({ steps, loops, added, holds, workload, isDraft = false }
   names: ReadonlyMap<string, string>;
 } {
   const looped = new Map([...loops.values()].flat().map(({ key, loop }) => [key, loop]));
-  const entries = [...groupBy(steps, ({ key }) => looped.get(key)?.key ?? key).values()].flatMap(
+  const entries = [...Map.groupBy(steps, ({ key }) => looped.get(key)?.key ?? key).values()].flatMap(
     (group) => group[0] ?? [],
   );
   const names = nameSteps(

@@ -4,7 +4,6 @@ import {
   isVariable,
   type TranslationStep,
 } from '../../../core/documents/terraform-import.ts';
-import { groupBy } from '../../../core/graph.ts';
 import type { Keys } from '../../../core/value-paths.ts';
 import {
   canonicalJson,
@@ -52,7 +51,7 @@ function placedPart(part: string | Reference, placeOf: SlotOf): string | Referen
 
 /** The groups of steps that one loop each can write, by the loop's key. */
 export function loopsAmong(steps: readonly TranslationStep[]): ReadonlyMap<string, readonly TranslationStep[]> {
-  const loops = new Map([...groupBy(steps, ({ loop }) => loop?.key ?? '')].filter(([, group]) => areAlike(group)));
+  const loops = new Map([...Map.groupBy(steps, ({ loop }) => loop?.key ?? '')].filter(([, group]) => areAlike(group)));
   const byKey = new Map(steps.map((step) => [step.key, step.loop]));
   const placeOf: SlotOf = (key) => {
     const loop = byKey.get(key);

@@ -1,5 +1,5 @@
 import type { Translation, TranslationStep } from '../../../core/documents/terraform-import.ts';
-import { append, closureOf, type Edges, groupBy, reversed } from '../../../core/graph.ts';
+import { append, closureOf, type Edges, reversed } from '../../../core/graph.ts';
 import type { Prepared } from '../../../plan/prepare/prepare.ts';
 import { moduleCallOf } from './hand-over.ts';
 
@@ -55,7 +55,7 @@ export function holdsOf({ steps, resources }: Translation, needs: Edges, isLive:
   for (const one of resources) for (const key of one.steps ?? [one.address]) append(blocksOf, key, one.block);
   // A module call leaves Terraform whole, so only a block of the root module can keep its instances there.
   const inRoot = resources.filter(({ block }) => moduleCallOf(block) === null);
-  const unheld = new Map(groupBy(inRoot, ({ block }) => block));
+  const unheld = new Map(Map.groupBy(inRoot, ({ block }) => block));
   const waiting = [...holds.keys(), ...leftOut.keys()];
   const hold = (key: string, reason: string) => {
     if (holds.has(key)) return;
@@ -87,7 +87,7 @@ export function inReadingOrder(steps: readonly TranslationStep[], needs: Edges):
     return step === undefined ? [] : [...(needs.get(key) ?? []).flatMap(place), step];
   };
   return [
-    ...groupBy(
+    ...Map.groupBy(
       steps.flatMap(({ key }) => place(key)),
       ({ section }) => section,
     ).values(),

@@ -2,7 +2,6 @@
 
 import type { Shortened, StepWords } from '../../../core/documents/short-form.ts';
 import type { TranslationStep } from '../../../core/documents/terraform-import.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { titledNames, withNoun } from '../short.ts';
 import { PLAIN_KEY } from './loops.ts';
 
@@ -17,8 +16,8 @@ const LONGEST_KEY = 40;
 export function shortSteps(shortened: Shortened<TranslationStep>): TranslationStep[] {
   const { steps } = shortened;
   const worded = steps.map((step) => ({ ...step, words: step.words ?? wordsOfType(step) }));
-  const blocks = [...groupBy(worded, ({ loop, key }) => loop?.key ?? key).values()];
-  const byNoun = groupBy(blocks, ([first]) => first?.words.noun);
+  const blocks = [...Map.groupBy(worded, ({ loop, key }) => loop?.key ?? key).values()];
+  const byNoun = Map.groupBy(blocks, ([first]) => first?.words.noun);
   const renamed = new Map(
     blocks.flatMap((block) => {
       const elements = loopKeys(block, shortened);

@@ -3,7 +3,6 @@
 import { type Hint, hintText, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../../core/documents/plan.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isPolicyError } from '../../../core/policies/findings.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import type { PlainProtection, ShownHold } from '../../../core/steps/hold-reasons.ts';
@@ -52,7 +51,7 @@ export function closingAdvice(shown: readonly PlanStep[], options: AdviceOptions
     );
   const hintAt = (urn?: string) => urn && advised.find(({ step }) => step.address === urn)?.hint;
   const shared = advised.map((item) => ({ ...item, hint: hintAt(item.one.inReport?.hintAt) || item.hint }));
-  const groups = groupBy(shared, ({ hint }) => hintText(hint));
+  const groups = Map.groupBy(shared, ({ hint }) => hintText(hint));
   const isBrief = groups.size <= MOST.hints && [...groups.keys()].join('').length <= MOST.characters;
   const moved = groups.size === 1 || isBrief ? [...groups.values()] : [];
   const told = new Set(moved.flat().map(({ one }) => one));

@@ -4,7 +4,6 @@ import type { Danger, DescribedDanger } from '../../../core/changes/dangers.ts';
 import { differencesOf, isModifier, type LeafDiff } from '../../../core/changes/differences.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { PlanStep } from '../../../core/documents/plan.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
 import { isRelated, topField, withoutPositions } from '../../../core/value-paths.ts';
 import type { Json } from '../../../core/values/value.ts';
@@ -31,7 +30,7 @@ export function withDangersInShort<Step extends PlanStep>(
   const keyOf = (danger: Danger) => (hasPath(danger) && JOINED.includes(danger.kind) ? danger.kind : danger);
   return steps.map((step) => {
     if (step.dangers.length === 0) return step;
-    const dangers = [...groupBy(step.dangers, keyOf).values()].flatMap((alike): readonly Danger[] => {
+    const dangers = [...Map.groupBy(step.dangers, keyOf).values()].flatMap((alike): readonly Danger[] => {
       const own = alike.filter(hasPath);
       const [first] = own;
       if (first === undefined) return alike;
@@ -118,8 +117,8 @@ function isToldBy(text: string, { actual, desired }: Edit): boolean {
 
 /** The texts that occur more often than among the `others`. */
 function surplus(texts: readonly string[], others: readonly string[]): readonly string[] {
-  const known = groupBy(others, (one) => one);
-  return [...groupBy(texts, (one) => one)].flatMap(([text, { length }]) =>
+  const known = Map.groupBy(others, (one) => one);
+  return [...Map.groupBy(texts, (one) => one)].flatMap(([text, { length }]) =>
     length > (known.get(text)?.length ?? 0) ? text : [],
   );
 }

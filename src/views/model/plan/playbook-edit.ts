@@ -3,7 +3,6 @@ import { diffArrays } from 'diff/lib/diff/array.js';
 import { stacksText, yamlValue } from '../../../core/advised-edits.ts';
 import { dangerNames, ranked } from '../../../core/changes/dangers.ts';
 import type { EditedPassage, EditedValue, EditObstacle, PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isLongText } from '../../../core/text/inline-value.ts';
 import { withValue } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
@@ -96,7 +95,7 @@ function linesToAdd(values: readonly EditedValue[]): readonly Line[] {
   const additions = values.flatMap(({ address, accepted, addition }) =>
     addition ? { address, accepted, ...addition } : [],
   );
-  return [...groupBy(additions, ({ address, under }) => `${address} ${under}`).values()].flatMap((alike) => {
+  return [...Map.groupBy(additions, ({ address, under }) => `${address} ${under}`).values()].flatMap((alike) => {
     const { address = '', under = '', otherStacks = [] } = alike[0] ?? {};
     const members = alike.reduce<JsonObject>((all, { keys, accepted }) => withValue(all, keys, accepted), {});
     const lines = Object.entries(members).map(([key, member]) => `  ${flowYaml(key)}: ${flowYaml(member)}`);

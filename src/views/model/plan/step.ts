@@ -3,7 +3,6 @@ import type { Hint } from '../../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isOpenEdit } from '../../../core/documents/open-edits.ts';
 import { goesWithContainer, isPending, type PlanStep, type Verdict } from '../../../core/documents/plan.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { firstQuoted } from '../../../core/steps/address.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { rewording } from '../../../core/values/readable-unknowns.ts';
@@ -193,7 +192,7 @@ function isAboutIdleEdit({ code, severity }: Diagnostic): boolean {
 
 /** The number of steps with each such doubt. */
 export function countDoubts(steps: readonly PlanStep[]): Readonly<Record<string, number>> {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     steps.flatMap((step) => doubtAbout(step) ?? []),
     (words) => words,
   );

@@ -11,7 +11,6 @@ import {
 import { type Hint, hintText, mentionAll, sentence } from '../../../core/command-hints.ts';
 import { type Code, type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isHeldChange, isPending, type PlanStep } from '../../../core/documents/plan.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { forbids, isPolicyError, type Violation } from '../../../core/policies/findings.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../../core/steps/address.ts';
 import type { Hold } from '../../../core/steps/hold-reasons.ts';
@@ -40,7 +39,7 @@ function linesOf(
   named: readonly (readonly [heading: string, address: string])[],
   { verbose, names }: Detail,
 ): readonly Line[] {
-  return [...groupBy(named, ([heading]) => heading)].map(([heading, rows]) => {
+  return [...Map.groupBy(named, ([heading]) => heading)].map(([heading, rows]) => {
     const addresses = [...new Set(rows.map(([, address]) => address))];
     const listed = verbose ? mentionAll(addresses) : addressList(addresses);
     return { warning: escapeText(`${heading}: ${namedText(listed, names)}`) };
@@ -56,7 +55,7 @@ export function addressList(addresses: readonly string[]): Hint {
   const isCounted = (group: readonly string[]) =>
     (addresses.length > SHORT_LIST && group.length >= FEWEST_COUNTED) ||
     (group.length > 1 && group.every(({ length }) => length > LONGEST_LISTED));
-  const groups = [...groupBy(addresses, outerOf)];
+  const groups = [...Map.groupBy(addresses, outerOf)];
   const names =
     addresses.length > SHORT_LIST || groups.some(([, group]) => isCounted(group))
       ? groups.flatMap(([outer, group]) => (isCounted(group) ? `${outer} (${group.length} steps)` : group))
@@ -121,7 +120,7 @@ export function mayFailLines(
   detail: Detail,
 ): readonly Line[] {
   if (listed <= SHORT_REPORT) return [];
-  const byStep = groupBy(ofPlan, ({ address }) => address);
+  const byStep = Map.groupBy(ofPlan, ({ address }) => address);
   const named = steps
     .filter(isPending)
     .flatMap(({ address, diagnostics }) =>
@@ -157,7 +156,7 @@ export function heldLines(
 
 /** The number of `held` steps that stay for the `causes`, however indirectly. */
 function countKeptBy(causes: readonly PlanStep[], held: readonly PlanStep[]): number {
-  const byKeeper = groupBy(held, ({ hold }) => (hold?.reason === 'retained' ? hold.keeper : undefined));
+  const byKeeper = Map.groupBy(held, ({ hold }) => (hold?.reason === 'retained' ? hold.keeper : undefined));
   const reached = new Set(causes);
   for (const { address } of reached) for (const step of byKeeper.get(address) ?? []) reached.add(step);
   return reached.size - causes.length;
@@ -176,7 +175,7 @@ function holdReasonLines(held: readonly PlanStep[], detail: Detail): readonly Li
       ? 'Held because another resource stays'
       : `Held (${namedText(holdSentence(step), detail.names)})`;
   const rowOf = (step: PlanStep) => [headingOf(step), step.address] as const;
-  const byReason = [...groupBy(held, headingOf).values()];
+  const byReason = [...Map.groupBy(held, headingOf).values()];
   if (detail.verbose || byReason.length <= HOLD_REASONS) return linesOf(held.map(rowOf), detail);
   const named = byReason
     .toSorted((a, b) => b.length - a.length)
@@ -229,7 +228,7 @@ function protectionRemedies(held: readonly PlanStep[]): readonly NextStep[] {
   const remedies = held.flatMap(({ address, hold }) => (hold?.remedy === undefined ? [] : { address, ...hold.remedy }));
   const formOf = (one: Remedy) =>
     `${one.edits[0]?.stack} ${hintText(wordRemedy({ ...one, edits: [], loses: one.loses && '' }))}`;
-  return [...groupBy(remedies, formOf).values()].flatMap((alike) => {
+  return [...Map.groupBy(remedies, formOf).values()].flatMap((alike) => {
     const [first] = alike;
     if (first === undefined) return [];
     const names = addressList(alike.map(({ address }) => address));

@@ -2,7 +2,6 @@
 
 import { shortList } from '../../../core/diagnostics.ts';
 import type { PlanStep } from '../../../core/documents/plan.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { escapeText, wrap } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
@@ -16,9 +15,9 @@ export function unprotectBlocks(
   const offers = steps.flatMap(({ address, hold, words }) =>
     hold?.reason === 'retained' && hold.unprotect !== undefined ? { ...hold.unprotect, address, words } : [],
   );
-  return [...groupBy(offers, ({ file }) => file)].flatMap(([file, own]) => {
+  return [...Map.groupBy(offers, ({ file }) => file)].flatMap(([file, own]) => {
     const hasKey = own.some((offer) => offer.hasKey);
-    const entries = [...groupBy(own, ({ words, mustBeEmpty }) => lossOf(words, mustBeEmpty))].flatMap(
+    const entries = [...Map.groupBy(own, ({ words, mustBeEmpty }) => lossOf(words, mustBeEmpty))].flatMap(
       ([loss, alike]) => [...commentLines(loss), ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`))],
     );
     const what = escapeText(shortList(own.map(({ address }) => labelOf(address))));

@@ -8,7 +8,6 @@ import {
   summarizeOutcomes,
   unprunedIn,
 } from '../../../core/documents/plan.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { omit } from '../../../core/values/value.ts';
 import { escapeText, nonZero } from '../../text.ts';
@@ -242,8 +241,8 @@ function hasFailed({ sections }: View): boolean {
 /** The apply has filled in unknown values, so only the texts of quoted warnings can be compared with the plan's. */
 function unplannedDangers(ofPlan: readonly DangerLine[], report: View): readonly DangerLine[] {
   const keyOf = ({ name, kind, quotes = [] }: DangerLine) => [name, kind, ...quotes.map(detailText)].join('\n');
-  const planned = groupBy(ofPlan, keyOf);
-  return [...groupBy(report.dangers, keyOf)].flatMap(([key, alike]) =>
+  const planned = Map.groupBy(ofPlan, keyOf);
+  return [...Map.groupBy(report.dangers, keyOf)].flatMap(([key, alike]) =>
     alike.length > (planned.get(key)?.length ?? 0) ? alike : [],
   );
 }

@@ -9,7 +9,6 @@ import {
   driftGaps,
   type EndedFinding,
 } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { countKnown, driftWithoutKnown } from '../../../core/news/known-findings.ts';
 import { isUrn, stackPrefix } from '../../../core/steps/address.ts';
@@ -137,7 +136,7 @@ function viewOf(
   const { verbose, names } = detail;
   const { states, grants = [], violations = [] } = report;
   const stacks = stacksIn(whole);
-  const groups = groupBy(report.resources, groupOf);
+  const groups = Map.groupBy(report.resources, groupOf);
   const addresses = stacks.length < 2 ? names : names && withStacks(names);
   const edits = openEditWords(report, addresses);
   const entryOf = (item: DriftEntry) => {
@@ -373,7 +372,7 @@ function ruleOf(item: DriftEntry): string {
 
 function irreversibleTexts({ drift, ignored, irreversible = [], ignored_fields }: DriftEntry): readonly string[] {
   if (drift !== 'modified' || ignored !== null) return [];
-  return [...groupBy(irreversible, ({ why }) => why)].flatMap(([why, fields]) => {
+  return [...Map.groupBy(irreversible, ({ why }) => why)].flatMap(([why, fields]) => {
     const open = fields.flatMap(({ paths }) => paths).filter((path) => !Object.hasOwn(ignored_fields, path));
     return open.length === 0 ? [] : `--revert can't put back ${shortList(open)}. ${why}`;
   });

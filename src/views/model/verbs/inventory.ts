@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { type Inventory, type ProviderResource, partialListLines } from '../../../core/documents/inventory.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { count, escapeText } from '../../text.ts';
 import { type Entry, entry, type Section, type View, view } from '../view.ts';
 
@@ -11,7 +10,7 @@ const ORDINARY = new Set(['ACTIVE', 'ENABLED', 'READY', 'RUNNING', 'IN_USE', 'UN
 export function inventoryView(inventory: Inventory & { readonly diagnostics?: readonly Diagnostic[] }): View {
   const sections: Section[] = [];
   const counts: string[] = [];
-  for (const [kind, resources] of groupBy(inventory.resources, (resource) => resource.kind)) {
+  for (const [kind, resources] of Map.groupBy(inventory.resources, (resource) => resource.kind)) {
     const noun = escapeText(kind.replaceAll('_', ' '));
     sections.push({ layout: 'table', title: noun, columns: ['Id', 'Name', 'Status', ''], entries: resources.map(row) });
     // An API's name for a kind, such as storage.buckets, is a plural already.

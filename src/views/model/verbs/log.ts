@@ -1,6 +1,6 @@
 import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../../core/documents/reports.ts';
-import { compareText, groupBy } from '../../../core/graph.ts';
+import { compareText } from '../../../core/graph.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import { count, escapeText } from '../../text.ts';
 import type { EntryDetail } from '../details.ts';
@@ -190,7 +190,7 @@ export function ownedView(
   { owned, target, at, tombstoned, diagnostics }: OwnedReport,
   { names }: Partial<Detail> = {},
 ): View {
-  const stacks = [...groupBy(owned, ({ stack }) => stack)].sort(([a], [b]) => compareText(a, b));
+  const stacks = [...Map.groupBy(owned, ({ stack }) => stack)].sort(([a], [b]) => compareText(a, b));
   const sections = stacks.map(([stack, items]) =>
     list(
       `Stack ${escapeText(stack)}`,

@@ -11,7 +11,6 @@ import type {
   PipelineVariable,
   WaitingWork,
 } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { withSourcesInWords } from '../../../core/secrets/secret-sources.ts';
 import { count, escapeText } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
@@ -71,7 +70,7 @@ function onlyIfSet(variables: readonly string[]): string {
 function leavingSteps(variables: readonly PipelineVariable[]): readonly NextStep[] {
   const editOf = ({ key, name, path }: PipelineVariable) =>
     key === 'create_only' ? `${JSON.stringify(path)} to create_only` : `${name} to deployed_variables under with`;
-  return [...groupBy(variables, editOf)].map(([edit, alike]) => {
+  return [...Map.groupBy(variables, editOf)].map(([edit, alike]) => {
     const steps = [...new Set(alike.flatMap(({ step }) => step ?? []))];
     const stacks = [...new Set(alike.flatMap(({ sharedWith = [] }) => sharedWith))];
     const place = `the ${steps.length === 1 ? 'step' : 'steps'} ${shortList(steps)}`;
@@ -148,7 +147,7 @@ function notUndoneSentences({ notUndone, undo }: UndoOrAccept, names: ResourceNa
     ...(violations === 0 ? [] : [count(violations, 'policy violation')]),
   ];
   return [
-    ...[...groupBy(told, ({ why }) => why)].map(([why, alike]) =>
+    ...[...Map.groupBy(told, ({ why }) => why)].map(([why, alike]) =>
       WHY_LEFT[why](shortList(alike.map(({ entry }) => briefName(entry, names)))),
     ),
     ...(undo.length === 0 || others.length === 0 ? [] : [`The undo leaves ${others.join(' and ')}.`]),
@@ -161,7 +160,7 @@ function waitingSentences({ stranded, edited }: WaitingWork): readonly string[] 
       ? `${shortList(needs)}.`
       : `${shortList(needs)}, which ${needs.length === 1 ? 'is' : 'are'} not created yet. Run drift with the playbook of your last apply.`;
   return [
-    ...[...groupBy(stranded, needsOf)].map(
+    ...[...Map.groupBy(stranded, needsOf)].map(
       ([needs, alike]) => `No undo is printed for ${shortList(alike.map(({ step }) => step))}: it needs ${needs}`,
     ),
     ...(edited.length === 0
@@ -182,7 +181,7 @@ const WHY_APPLIED: Readonly<Record<AppliedDependency['why'], readonly [string, s
 function dependencySentences(dependencies: readonly AppliedDependency[]): readonly Hint[] {
   const reasonOf = ({ why, fields }: AppliedDependency, isSeveral = false) =>
     `${WHY_APPLIED[why][isSeveral ? 1 : 0]}${fields.length === 0 ? '' : ` ${shortList(fields.map(withSourcesInWords))}`}`;
-  return [...groupBy(dependencies, (one) => reasonOf(one)).values()].flatMap((alike) => {
+  return [...Map.groupBy(dependencies, (one) => reasonOf(one)).values()].flatMap((alike) => {
     const resources = mentionAll(alike.map(({ urn }) => urn));
     return alike
       .slice(0, 1)

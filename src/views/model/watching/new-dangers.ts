@@ -5,7 +5,6 @@ import {
   type UnmanagedEntry,
 } from '../../../core/documents/authors-and-unmanaged.ts';
 import { hasOrphans, type OrphansReport } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { count, escapeText } from '../../text.ts';
 import { authorTexts } from '../authors.ts';
 import { DANGERS } from '../danger-kinds.ts';
@@ -114,7 +113,7 @@ function gravityOf(danger: OrphanDanger): string {
 
 /** `41 known grants, 1 known danger`. */
 function knownTexts(dangers: readonly OrphanDanger[]): readonly string[] {
-  const counts = [...groupBy(dangers, nounOf)].map(([noun, { length }]) => count(length, `known ${noun}`));
+  const counts = [...Map.groupBy(dangers, nounOf)].map(([noun, { length }]) => count(length, `known ${noun}`));
   return counts.length === 0 ? [] : [counts.join(', ')];
 }
 

@@ -1,7 +1,6 @@
 // The open edits in a drift report. Only those of its listed resources are told, so a known one is not told again.
 import { type Hint, hintText, sentence } from '../../../core/command-hints.ts';
 import type { DriftEntry, DriftReport } from '../../../core/documents/reports.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { escapeHint } from '../../text.ts';
 import { hintSteps, type NextStep } from '../ending.ts';
 import { type Entry, list, type ResourceNames, type Section } from '../view.ts';
@@ -20,7 +19,7 @@ export function openEditWords(
   { resources, undeclared, editWarnings = [], prunesByDefault }: DriftReport,
   names: ResourceNames | undefined,
 ): OpenEditWords {
-  const byUrn = groupBy(editWarnings, ({ urn }) => urn);
+  const byUrn = Map.groupBy(editWarnings, ({ urn }) => urn);
   const warningsOf = ({ urn, open_edits }: DriftEntry) => (open_edits && byUrn.get(urn)) ?? [];
   const stepless = new Set(undeclared.map(({ urn }) => urn));
   const hintsOf = (item: DriftEntry): readonly Hint[] =>

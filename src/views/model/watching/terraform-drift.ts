@@ -10,7 +10,6 @@ import {
   type TerraformPlace,
 } from '../../../core/documents/reports.ts';
 import type { GapReason } from '../../../core/documents/unchecked-reasons.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { addressBeforeHiddenKey } from '../../../core/secrets/instance-keys.ts';
 import { withoutPositions } from '../../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../../shell.ts';
@@ -62,7 +61,7 @@ export function terraformSteps(report: DriftReport, verbose = false): readonly N
   const extra = grants.filter(({ isExtraMember }) => isExtraMember);
   const places = [...changed, ...extra].flatMap(({ terraform }) => terraform ?? []);
   const parts = changed.flatMap(({ remedies }) => remedies?.parts ?? []);
-  const ofStates = [...groupBy([...places, ...parts], ({ state }) => state)].map(([state, own]) =>
+  const ofStates = [...Map.groupBy([...places, ...parts], ({ state }) => state)].map(([state, own]) =>
     stepsInState(state, own, report),
   );
   const isUndoAlone = changed.every(isOnlyToUndo) && extra.every(isDangerousGrant);

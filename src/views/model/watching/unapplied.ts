@@ -3,7 +3,6 @@ import { shortList } from '../../../core/diagnostics.ts';
 import type { RecordKind } from '../../../core/documents/plan.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import type { UnappliedChange } from '../../../core/documents/unapplied.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { accessText } from '../../../core/steps/member-access.ts';
 import { escapeText, nonZero } from '../../text.ts';
@@ -17,7 +16,7 @@ const changesIn = ({ unapplied }: DriftReport) => unapplied?.changes ?? [];
 
 /** One for each stack. */
 export function unappliedSections(report: DriftReport, names: ResourceNames | undefined): readonly Section[] {
-  return [...groupBy(changesIn(report), ({ stack }) => stack)].map(([stack, changes]) =>
+  return [...Map.groupBy(changesIn(report), ({ stack }) => stack)].map(([stack, changes]) =>
     list(
       `Not applied${stack === UNSCOPED ? '' : ` in stack ${escapeText(stack)}`}: live → declared`,
       'change',

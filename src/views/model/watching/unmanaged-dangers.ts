@@ -1,7 +1,6 @@
 // An old project has hundreds of grants. A report for people lists the dangerous ones, and counts the others.
 import { ranked } from '../../../core/changes/dangers.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
-import { groupBy } from '../../../core/graph.ts';
 import { dearestFirst } from '../../../core/prices/price.ts';
 import { count, escapeText } from '../../text.ts';
 import { type DangerLine, headingOf } from '../danger-kinds.ts';
@@ -18,7 +17,7 @@ export function isPublicResource({ dangers = [] }: UnmanagedEntry): boolean {
 /** The public resources, then those with an administrator, then those with other dangers, then the dearest. */
 export function worstFirst(resources: readonly UnmanagedEntry[]): readonly UnmanagedEntry[] {
   const tests = [isPublicAccess, isAdministrator, (danger: OrphanDanger) => !isOrdinaryGrant(danger)];
-  const byRank = groupBy(resources, ({ dangers = [] }) => tests.findIndex((test) => dangers.some(test)));
+  const byRank = Map.groupBy(resources, ({ dangers = [] }) => tests.findIndex((test) => dangers.some(test)));
   return [...tests.flatMap((_, rank) => byRank.get(rank) ?? []), ...dearestFirst(byRank.get(-1) ?? [])];
 }
 
@@ -29,7 +28,7 @@ export function unmanagedDangerLines(
 ): readonly DangerLine[] {
   const textOf = ({ text, standing = text, isNew }: OrphanDanger) => (isForPrograms || isNew ? text : standing);
   return worstFirst(resources).flatMap(({ urn, name: id, dangers = [] }) => {
-    const byKind = groupBy(isForPrograms ? dangers : dangers.filter(isListed), ({ kind }) => kind);
+    const byKind = Map.groupBy(isForPrograms ? dangers : dangers.filter(isListed), ({ kind }) => kind);
     return [...byKind].map(([kind, alike]): DangerLine => {
       const [name, text] = [escapeText(urn ?? id), escapeText(alike.map(textOf).join('; '))];
       const line = { kind, name, shortName: escapeText(id), text, parts: [name, text], source: null, isSubtle: true };

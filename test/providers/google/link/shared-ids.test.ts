@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { groupBy } from '../../../../src/core/graph.ts';
 import { startFold } from '../../../../src/core/log/fold.ts';
 import { Ownership } from '../../../../src/ownership/identity/resource-index.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
@@ -15,7 +14,7 @@ const COLLECTIONS = serviceNames().flatMap((service) =>
 );
 
 /** Each two kinds whose names have one pattern, in both orders. */
-const PAIRS = [...groupBy(COLLECTIONS, ({ path }) => path)].flatMap(([path, all]) => {
+const PAIRS = [...Map.groupBy(COLLECTIONS, ({ path }) => path)].flatMap(([path, all]) => {
   const kinds = [...new Set(all.map(({ kind }) => kind))];
   const id = path.replaceAll('*', 'main');
   return kinds.flatMap((kind) => kinds.flatMap((other) => (other === kind ? [] : { id, kind, other })));

@@ -1,7 +1,6 @@
 // Values that Google derives from another field. Sent back beside a new source, they would belong to the old one.
 
 import { fingerprint, PRESENT } from '../../../../core/changes/baseline.ts';
-import { groupBy } from '../../../../core/graph.ts';
 import { isAtOrBelow, type Keys, memberAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, memberOf, objectOf, omit, onceWeakly } from '../../../../core/values/value.ts';
 import { asksForDefault } from '../model/defaults.ts';
@@ -32,7 +31,7 @@ const rulesByObject = onceWeakly((derived: NonNullable<Rules['update']['derived'
     const object = keys.slice(0, depth).join('.');
     return { ...rule, object, keys: keys.slice(depth), sourceKeys: sourceKeys.slice(depth) };
   });
-  return groupBy(placed, ({ object }) => object);
+  return Map.groupBy(placed, ({ object }) => object);
 });
 
 /** A derived field of a resource, before and after the update. */

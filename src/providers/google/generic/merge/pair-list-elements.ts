@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../core/graph.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { canonicalJson, type Json, memberOf, scalarText } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
@@ -46,7 +45,7 @@ export function pairSurely(list: Field, declared: readonly Json[], live: readonl
 
   // Matching by equal strings avoids a quadratic search among a role's thousands of permissions.
   const textOf = (element: Json = null) => idOf(element, key) ?? canonicalJson(element);
-  const byText = groupBy([...live.keys()], (their) => textOf(live[their]));
+  const byText = Map.groupBy([...live.keys()], (their) => textOf(live[their]));
   const free = new Map([...byText].map(([text, positions]) => [text, [...positions]]));
   const pairs: Pairs = new Map();
   for (const [our, element] of declared.entries()) {

@@ -9,7 +9,6 @@ import {
   type Reversal,
   type Undo,
 } from '../../../../core/changes/reverts.ts';
-import { groupBy } from '../../../../core/graph.ts';
 import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts';
 import {
   eachLeaf,
@@ -79,7 +78,7 @@ class Undoing {
   }
 
   result(): readonly (Reversal | Irreversible)[] {
-    const byList = groupBy(this.#fields.filter(isElement), listPathOf);
+    const byList = Map.groupBy(this.#fields.filter(isElement), listPathOf);
     const values = this.#fields
       .filter((one) => !isElement(one) && !this.#isFirstDefault(one))
       .map((one) => this.#value(one));

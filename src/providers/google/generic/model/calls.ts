@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../core/graph.ts';
 import { isPosition, withValue } from '../../../../core/value-paths.ts';
 import {
   isJsonObject,
@@ -78,7 +77,7 @@ export function elementChanges({ changes }: FieldEdit, list: string) {
   return {
     added: whole.filter(({ before }) => before === null).map(positionOf),
     removed: [...cleared, ...whole.map(({ before }) => before)].filter(isJsonObject),
-    edited: [...groupBy(inner, positionOf)].map(([position, own]) => ({
+    edited: [...Map.groupBy(inner, positionOf)].map(([position, own]) => ({
       position,
       members: [...new Set(own.flatMap(({ node }) => node.keys[2] ?? []))],
       clears: own.some(({ after }) => after === null || jsonEquals(after, [])),

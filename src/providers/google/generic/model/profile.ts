@@ -1,6 +1,5 @@
 // A field's profile: its rows in the tables of fields, and behind them the generated tables.
 import { fingerprint, isEmptyMark } from '../../../../core/changes/baseline.ts';
-import { groupBy } from '../../../../core/graph.ts';
 import { mapLeaves, memberAt } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, onceWeakly } from '../../../../core/values/value.ts';
 import {
@@ -132,7 +131,7 @@ export const spellingsOf = onceWeakly((rules: Rules): readonly { older: string; 
 );
 
 const lastKey = (path: string) => path.slice(path.lastIndexOf('.') + 1);
-const rowsByLastKey = onceWeakly((rules: Rules) => groupBy(rowsOf(rules), ({ path }) => lastKey(path)));
+const rowsByLastKey = onceWeakly((rules: Rules) => Map.groupBy(rowsOf(rules), ({ path }) => lastKey(path)));
 
 /** For each fact, the first row that has it. */
 function factsOf({ rules, path }: Pick<Field, 'rules' | 'path'>): FieldFacts {

@@ -1,6 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Leaf } from '../../../../core/changes/change.ts';
-import { groupBy } from '../../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { topField } from '../../../../core/value-paths.ts';
 import { type JsonObject, lazily, listOf, objectOf, onceWeakly, textAt } from '../../../../core/values/value.ts';
@@ -151,7 +150,7 @@ function siblingsOf({ collection }: Resource, { declaration, peers }: Target): r
   const byAction = declaredByPeers(peers);
   const byPlace =
     byAction.get(name) ??
-    groupBy(
+    Map.groupBy(
       peers.filter(({ action }) => action.name === name),
       placeOf,
     );

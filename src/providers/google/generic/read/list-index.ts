@@ -1,6 +1,5 @@
 // Thousands of steps may search one list, as the members of a group do. So they share an index of it.
 
-import { groupBy } from '../../../../core/graph.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, once, onceWeakly } from '../../../../core/values/value.ts';
 import type { Live } from '../model/requests.ts';
@@ -11,7 +10,7 @@ export class ListIndex {
 
   readonly #listed: readonly Live[];
   readonly #byName: ReadonlyMap<string, readonly Live[]>;
-  readonly #byTextAt = once((path) => groupBy(this.#listed, ({ body }) => foldedText(valueAt(body, path))));
+  readonly #byTextAt = once((path) => Map.groupBy(this.#listed, ({ body }) => foldedText(valueAt(body, path))));
 
   /** One list may serve several collections, and each names the items in its own way. */
   static of(items: readonly JsonObject[], resource: Resource): ListIndex {
@@ -24,7 +23,7 @@ export class ListIndex {
 
   private constructor(listed: readonly Live[]) {
     this.#listed = listed;
-    this.#byName = groupBy(listed, ({ name }) => name);
+    this.#byName = Map.groupBy(listed, ({ name }) => name);
   }
 
   named(name: string | null): readonly Live[] {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../core/graph.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import {
   display,
@@ -167,7 +166,7 @@ export function auditedServices(entries: readonly JsonObject[], resource: string
 export function unownedExemptions(policy: JsonObject, resource: string, owned: readonly string[]) {
   const isWatched = (service: string) => owned.some((one) => one === service || weakens(service, one));
   const unwatched = exemptionsIn(policy).filter(({ service }) => !isWatched(service));
-  return [...groupBy(unwatched, ({ service }) => service)].map(([service, own]) => ({
+  return [...Map.groupBy(unwatched, ({ service }) => service)].map(([service, own]) => ({
     urn: `${URN}${resource}/auditConfigs/${service}`,
     actual: { resource, service, auditLogConfigs: logsOf(policy, service) },
     texts: own.map(exemptionText),

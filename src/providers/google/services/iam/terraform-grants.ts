@@ -1,4 +1,4 @@
-import { append, groupBy } from '../../../../core/graph.ts';
+import { append } from '../../../../core/graph.ts';
 import { AUTHORITATIVE } from '../../../../core/steps/authoritative-grants.ts';
 import { canonicalJson, type Json, objectOf } from '../../../../core/values/value.ts';
 import type { StoredGrant } from '../../../kit/terraform/grant-overlaps.ts';
@@ -90,7 +90,7 @@ export function iamSteps(type: string, resource: string, attributes: Attributes,
   };
   const action = grantActionOf(holder, form);
   const authority = form === 'member' ? {} : { [AUTHORITATIVE]: form === 'policy' ? 'policy' : 'roles' };
-  const steps = [...groupBy(accepted, ({ extra }) => canonicalJson(extra)).values()].map((group, index) => {
+  const steps = [...Map.groupBy(accepted, ({ extra }) => canonicalJson(extra)).values()].map((group, index) => {
     const roles = new Map<string, string[]>();
     for (const { role, member } of group) append(roles, role, member);
     const [role = '', members = []] = [...roles][0] ?? [];

@@ -1,5 +1,4 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { groupBy } from '../../../../core/graph.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
 import { type Json, listAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { interruptedWait } from '../../../kit/interrupted-wait.ts';
@@ -52,7 +51,7 @@ export class ServiceWrite {
   }
 
   async apply(batch: Batch): Promise<Results> {
-    for (const [name, waiting] of groupBy(batch, ({ pendingOperation }) => pendingOperation)) {
+    for (const [name, waiting] of Map.groupBy(batch, ({ pendingOperation }) => pendingOperation)) {
       if (!name) continue;
       const sent = await resume(this.#writing, waiting, 'serviceusage', name);
       if (sent.kind === 'ok' || sent.kind === 'pending') await this.#conclude(waiting, sent);

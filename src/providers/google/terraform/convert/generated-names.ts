@@ -1,7 +1,6 @@
 // A create can't choose a name that Google gives. So a step has the fields that find the resource instead, and can make
 // it again in another environment.
 
-import { groupBy } from '../../../../core/graph.ts';
 import { type JsonObject, omit } from '../../../../core/values/value.ts';
 import type { Attributes, TranslatedStep } from '../../definition/terraform-attributes.ts';
 import { Resource } from '../../generic/model/resource.ts';
@@ -32,7 +31,7 @@ export function identified(
 export function withNeededNames<T extends { readonly steps: readonly TranslatedStep[] }>(
   all: readonly T[],
 ): readonly T[] {
-  const byUrn = groupBy(
+  const byUrn = Map.groupBy(
     all.flatMap(({ steps }) => steps.flatMap(({ givenName }) => givenName ?? [])),
     ({ urn }) => urn,
   );

@@ -1,7 +1,6 @@
 // Some of Terraform's resources are elements of a list that their holder's step writes, such as the rules of a security
 // policy. Such a part joins its holder: it becomes one more block of the holder's attributes, and shares its step.
 
-import { groupBy } from '../../../../core/graph.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { type Block, isBlock, itemsOf } from '../../definition/terraform-attributes.ts';
 import type { Joining } from '../../definition/terraform-rules.ts';
@@ -18,7 +17,7 @@ export class Joins {
   readonly #parts: ReadonlyMap<Instance | undefined, readonly Instance[]>;
 
   constructor(instances: readonly Instance[]) {
-    const byName = groupBy(
+    const byName = Map.groupBy(
       instances.filter(({ isData }) => !isData),
       ({ type, values }) => `${type} ${values['name']}`,
     );
@@ -30,7 +29,7 @@ export class Joins {
       const [holder, other] = named.filter((one) => isInSamePlace(part, one));
       if (holder !== undefined && other === undefined) this.#holders.set(part, holder);
     }
-    this.#parts = groupBy([...this.#holders.keys()], (part) => this.#holders.get(part));
+    this.#parts = Map.groupBy([...this.#holders.keys()], (part) => this.#holders.get(part));
   }
 
   holderOf(part: Instance): Instance | undefined {

@@ -1,7 +1,6 @@
 // Google shows some of Terraform's resources as parts of another one, such as the rules of a security policy. If such a
 // part gets no step, its holder's step leaves it out, so that Terraform may go on managing it.
 
-import { groupBy } from '../../../../core/graph.ts';
 import { eachLeaf } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
@@ -14,7 +13,7 @@ import type { Translated } from './references.ts';
 
 /** `parts` are all the resources that get no step. */
 export function withoutParts(all: readonly Translated[], parts: readonly Instance[]): readonly Translated[] {
-  const byType = groupBy(parts, ({ type }) => type);
+  const byType = Map.groupBy(parts, ({ type }) => type);
   return all.map((holder) => {
     const [main, ...others] = holder.steps;
     if (main === undefined) return holder;
