@@ -93,8 +93,6 @@ export class Slots {
   }
 
   #usageOf({ name }: Lane): Usage {
-    const usage = this.#usage.get(name) ?? { awake: 0, started: 0 };
-    this.#usage.set(name, usage);
-    return usage;
+    return this.#usage.getOrInsertComputed(name, () => ({ awake: 0, started: 0 }));
   }
 }

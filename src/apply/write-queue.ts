@@ -96,9 +96,8 @@ export class WriteQueue {
   #open(key: string, first: StepRun, parts: QueuedWrite['parts']): QueuedWrite {
     const lanes = lanesOf(this.#execution, first);
     const name = JSON.stringify(lanes.map((lane) => lane.name));
-    const line = this.#lines.get(name) ?? { lanes, writes: new Map() };
+    const line = this.#lines.getOrInsert(name, { lanes, writes: new Map() });
     const write = { lock: first.item.declaration.batchKey ?? key, parts, lanes, runs: [] };
-    this.#lines.set(name, line);
     line.writes.set(key, write);
     this.#writes.set(key, write);
     return write;

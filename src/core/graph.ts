@@ -145,7 +145,5 @@ export function reversed(edges: Edges): Map<string, string[]> {
 }
 
 export function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [value]);
-  else list.push(value);
+  map.getOrInsert(key, []).push(value);
 }

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
+import { append } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { COMMIT_NOTE, commitIn, type RunCommit } from '../core/log/run-commit.ts';
 import { hideSecretPlaces } from '../core/secrets/secret-keys.ts';
@@ -171,8 +172,8 @@ function isAbout({ item }: Entry, urns: ReadonlySet<string>, intents: ReadonlySe
 function noteRenames({ urn, renamed_from, renamed_to }: ProviderFact, renames: Map<string, string[]>): void {
   for (const other of [renamed_from, renamed_to]) {
     if (other === undefined) continue;
-    renames.set(urn, [...(renames.get(urn) ?? []), other]);
-    renames.set(other, [...(renames.get(other) ?? []), urn]);
+    append(renames, urn, other);
+    append(renames, other, urn);
   }
 }
 

@@ -69,8 +69,7 @@ export class HttpClient {
   async send({ url, method, headers, body, signal }: HttpRequest): Promise<Answered<Buffer> | Unanswered> {
     if (signal?.aborted === true) return { kind: 'unsent', trouble: INTERRUPTED };
     const { origin, pathname, search } = url;
-    const agent = this.#agents.get(origin) ?? this.#openAgent(url);
-    this.#agents.set(origin, agent);
+    const agent = this.#agents.getOrInsertComputed(origin, () => this.#openAgent(url));
     const { uploadBytes, ...payload } = payloadOf(body, headers);
     const uploadMs = Math.round(uploadBytes / SLOWEST_BYTES_PER_MS);
     const limits = { ...this.#limits, requestMs: this.#limits.requestMs + uploadMs };

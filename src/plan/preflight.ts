@@ -1,6 +1,6 @@
 import { detailText, diagnostic, onePerDetail } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
-import { closureOf } from '../core/graph.ts';
+import { append, closureOf } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
 import { comesWithContainer } from './decide/built-in-parts.ts';
@@ -63,8 +63,7 @@ async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbO
       answer: 'unknown',
       detail: `The provider ${cloud} has no way to test a write beforehand.`,
     });
-    for (const [index, { run }] of own.entries())
-      checks.set(run, [...(checks.get(run) ?? []), results?.[index] ?? unasked]);
+    for (const [index, { run }] of own.entries()) append(checks, run, results?.[index] ?? unasked);
   });
   await Promise.all(asking);
   return checks;

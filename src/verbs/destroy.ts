@@ -309,7 +309,7 @@ function blockedByForeign(all: Teardowns, ownership: Ownership): ReadonlyMap<str
     blocked.set(one.item.step.address, { kind: 'blocked', why: notOurs(one.item, owner, 'Destroy it in that stack.') });
     const keys = [...ownedNeeds(one, all, ownership), ownership.keyOf(one.owned.urn)];
     for (const key of keys.flatMap((inner) => [inner, ...containment.ancestorsOf(inner)]))
-      if (!needed.has(key)) needed.set(key, { address: one.item.step.address, owner });
+      needed.getOrInsert(key, { address: one.item.step.address, owner });
   }
   for (const one of ownedOnes(all)) {
     const user = needed.get(ownership.keyOf(one.owned.urn));

@@ -101,7 +101,7 @@ class RunReader implements NewestFirstReader {
     if (item.kind === 'nothing') this.#addNote(row);
     if (item.kind === 'outcome') {
       const key = `${row.executionId} ${item.outcome.intent_sequence}`;
-      if (!this.#outcomes.has(key)) this.#outcomes.set(key, item.outcome);
+      this.#outcomes.getOrInsert(key, item.outcome);
     }
   }
 

@@ -1,4 +1,4 @@
-import { compareText } from '../graph.ts';
+import { append, compareText } from '../graph.ts';
 import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
 import {
@@ -545,10 +545,7 @@ export function forStack(model: OwnershipModel, stack: string): OwnershipModel {
 export function urnsByResourceId({ owned, tombstones, learned }: OwnershipModel): Map<string, readonly string[]> {
   const urns = new Map<string, string[]>();
   const note = (id: string | null | undefined, urn: string): void => {
-    if (id == null) return;
-    const list = urns.get(id);
-    if (list === undefined) urns.set(id, [urn]);
-    else list.push(urn);
+    if (id != null) append(urns, id, urn);
   };
   for (const { resourceId, urn } of owned.values()) note(resourceId, urn);
   for (const { resource_id, urn } of tombstones.values()) note(resource_id, urn);

@@ -12,9 +12,9 @@ export function secretResultsIn(
 ): SecretResults {
   const results = new Map<string, Map<string, ResultCounts>>();
   const note = (id: string, path: string, changes: number, sent: number) => {
-    const paths = results.get(id) ?? new Map<string, ResultCounts>();
+    const paths = results.getOrInsertComputed(id, () => new Map());
     const known = paths.get(path) ?? { changes, sent };
-    results.set(id, paths.set(path, { changes: Math.max(known.changes, changes), sent: Math.min(known.sent, sent) }));
+    paths.set(path, { changes: Math.max(known.changes, changes), sent: Math.min(known.sent, sent) });
   };
   for (const { lastDesired, memory } of records) {
     if (memory?.pending_results !== undefined)

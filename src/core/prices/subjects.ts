@@ -144,8 +144,7 @@ export class Neighbourhood {
   #usersOf(used: PriceSubject, side: Side, kind: string, links: Links): readonly BilledResource[] {
     const indexes = this.#userIndexes(links);
     const key = `${side} ${kind} ${used.kind}`;
-    const index = indexes.get(key) ?? this.#indexUsers(used.kind, side, kind, links);
-    indexes.set(key, index);
+    const index = indexes.getOrInsertComputed(key, () => this.#indexUsers(used.kind, side, kind, links));
     return index.get(used) ?? [];
   }
 

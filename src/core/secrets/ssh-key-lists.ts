@@ -87,8 +87,7 @@ export function shownKeyLists(
 /** The first of the `known` lists that has the live keys. Otherwise their lines that are live, and then the others' marks. */
 function shownList(live: string, known: readonly string[], now: number): string {
   const knownLines = new Map<string, string>();
-  for (const line of known.flatMap(linesOf))
-    if (!knownLines.has(identityOf(line))) knownLines.set(identityOf(line), line);
+  for (const line of known.flatMap(linesOf)) knownLines.getOrInsert(identityOf(line), line);
   const others = lastingKeysIn(live, now).filter((line) => !knownLines.has(identityOf(line)));
   const present = new Set(linesOf(live).map(identityOf));
   const kept = [...knownLines].filter(([identity]) => present.has(identity));

@@ -7,7 +7,7 @@ export function startOpenIntents(from: readonly OpenIntent[] = []) {
   const put = (one: OpenIntent): void => {
     open.set(one.sequence, one);
     const { urn } = one.intent;
-    byUrn.set(urn, (byUrn.get(urn) ?? new Set()).add(one.sequence));
+    byUrn.getOrInsertComputed(urn, () => new Set()).add(one.sequence);
   };
   const close = ({ sequence, intent: { urn } }: OpenIntent): void => {
     open.delete(sequence);

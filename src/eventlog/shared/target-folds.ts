@@ -23,8 +23,7 @@ export class TargetFolds {
       for (const fold of [this.#common, ...this.#folds.values()]) fold.add(entry);
       return;
     }
-    const fold = this.#folds.get(target) ?? this.#copyOf(target);
-    this.#folds.set(target, fold);
+    const fold = this.#folds.getOrInsertComputed(target, () => this.#copyOf(target));
     fold.add(entry);
   }
 

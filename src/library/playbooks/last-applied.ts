@@ -139,9 +139,7 @@ function newestFirst(idle: readonly NamedApply[], logged: readonly NamedApply[])
 function loggedApplies({ lastApplies = [] }: LogState, ofStack: string): readonly NamedApply[] {
   const byDigest = new Map<string, NamedApply>();
   for (const { digest, playbook, recordedAt } of lastApplies.filter(({ stack }) => stack === ofStack).reverse()) {
-    const apply = byDigest.get(digest) ?? { digest, at: timeOf(recordedAt) ?? 0, names: new Set<string>() };
-    apply.names.add(playbook);
-    byDigest.set(digest, apply);
+    byDigest.getOrInsert(digest, { digest, at: timeOf(recordedAt) ?? 0, names: new Set() }).names.add(playbook);
   }
   return [...byDigest.values()];
 }

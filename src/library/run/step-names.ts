@@ -2,7 +2,7 @@
 
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
-import { append } from '../../core/graph.ts';
+import { append,  append } from '../../core/graph.ts';
 import { hasValues } from '../../core/log/fact-changes.ts';
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -52,7 +52,7 @@ export class StepNames implements KnownSteps {
   }
 
   addState(target: string, state: LogState): void {
-    if (!this.#states.has(target)) this.#states.set(target, state);
+    this.#states.getOrInsert(target, state);
     this.#namesakes = null;
   }
 
@@ -61,9 +61,7 @@ export class StepNames implements KnownSteps {
       if (step.urn === null) this.#unnamed.add(step.address);
       // The address of a prune is the URN.
       if (step.urn === null || isUrn(step.address)) continue;
-      const known = this.#declared.get(step.urn);
-      if (known === undefined) this.#declared.set(step.urn, [step]);
-      else known.push(step);
+      append(this.#declared, step.urn, step);
     }
     this.#namesakes = null;
   }

@@ -30,8 +30,7 @@ export function stackInSource(stack: string, root?: string): string {
     const file = resolve(dist, named);
     if (dirname(file) !== dist) return frame;
     try {
-      const map = maps.get(file) ?? new SourceMap(JSON.parse(readFileSync(`${file}.map`, 'utf8')));
-      maps.set(file, map);
+      const map = maps.getOrInsertComputed(file, () => new SourceMap(JSON.parse(readFileSync(`${file}.map`, 'utf8'))));
       const [row, offset] = [Number(line) - 1, Number(column) - 1];
       const place = map.findEntry(row, offset);
       if (!('originalSource' in place)) return frame;

@@ -139,7 +139,5 @@ export const OFFLINE: Unusable = { kind: 'unusable', why: diagnostic('UNDECIDED'
 /** Calls `open` once for each key. Keys are compared as JSON. */
 export function openOnce<T>(opened: Map<string, T>, key: unknown, open: () => T): T {
   const text = JSON.stringify(key);
-  const found = opened.get(text) ?? open();
-  opened.set(text, found);
-  return found;
+  return opened.getOrInsertComputed(text, open);
 }

@@ -96,9 +96,7 @@ export function readLogEarly(call: Call, workspace: Workspace, target: string): 
     return combineLogs(await open(workspace.eventlog), others).read(target);
   };
   const key = JSON.stringify([workspace.eventlog, target]);
-  const state = earlyLogs.states.get(key) ?? standInLog?.read(target) ?? read();
-  earlyLogs.states.set(key, state);
-  return state;
+  return earlyLogs.states.getOrInsertComputed(key, () => standInLog?.read(target) ?? read());
 }
 
 /** The log stays open for the command, and is closed with the call. */

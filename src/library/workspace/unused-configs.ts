@@ -26,8 +26,7 @@ export async function checkUnusedConfigs(
   config: Configuration,
   playbooks: Playbooks,
 ): Promise<void> {
-  const said = SAID.get(call.listener) ?? new Set();
-  SAID.set(call.listener, said);
+  const said = SAID.getOrInsertComputed(call.listener, () => new Set());
   const found = await unusedConfigs(call, config, playbooks, JUDGED_COMMANDS.includes(call.command));
   throwErrors(found);
   for (const warning of found) {

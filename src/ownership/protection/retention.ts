@@ -41,7 +41,7 @@ class Retention<Key> {
   }
 
   keepFor(key: Key, reason: Reason | undefined): void {
-    if (reason !== undefined && !this.reasons.has(key)) this.reasons.set(key, reason);
+    if (reason !== undefined) this.reasons.getOrInsert(key, reason);
   }
 
   /** Adds a further reason to a resource that is kept already, unless it has one of that kind. A direct need counts before an indirect one. */

@@ -25,12 +25,10 @@ export class Containment {
   }
 
   parentsOf(key: ResourceKey): readonly ResourceKey[] {
-    const known = this.#parents.get(key);
-    if (known !== undefined) return known;
-    const entries = this.#leaving.has(key) ? [] : (this.#ownership.resources.get(key) ?? []);
-    const parents = entries.flatMap((entry) => this.#namedParents(entry));
-    this.#parents.set(key, parents);
-    return parents;
+    return this.#parents.getOrInsertComputed(key, () => {
+      const entries = this.#leaving.has(key) ? [] : (this.#ownership.resources.get(key) ?? []);
+      return entries.flatMap((entry) => this.#namedParents(entry));
+    });
   }
 
   ancestorsOf(key: ResourceKey): readonly ResourceKey[] {

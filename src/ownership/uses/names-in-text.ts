@@ -39,8 +39,7 @@ export class NameIndex<Item> {
     let node = this.#root;
     for (const word of wordsOf(name)) {
       node.next ??= new Map();
-      const child = node.next.get(word) ?? {};
-      node.next.set(word, child);
+      const child = node.next.getOrInsertComputed(word, () => ({}));
       node = child;
     }
     node.items ??= new Set();

@@ -62,15 +62,12 @@ export class Gains {
     const members = possibleMembers(lost);
     const isResourceHeld = late.length > 0 || members.some((member) => this.#resourcesOf(member).has(lost.resource));
     const key = JSON.stringify([members, stack, isResourceHeld && lost.resource]);
-    const known = this.#known.get(key);
-    if (known !== undefined) return known;
-
-    const isNear = (held: Held) => held.resource === lost.resource || this.#areTogether(held.stack, stack);
-    const leadsNear = (held: Held) => isNear(held) || held.groups.some((group) => this.#heldBy(group).some(isNear));
-    const near = [...members.flatMap((member) => this.#heldBy(member)), ...late].filter(leadsNear);
-    const gains = [...new Set(near.flatMap(({ gain }) => gain ?? []))];
-    this.#known.set(key, gains);
-    return gains;
+    return this.#known.getOrInsertComputed(key, () => {
+      const isNear = (held: Held) => held.resource === lost.resource || this.#areTogether(held.stack, stack);
+      const leadsNear = (held: Held) => isNear(held) || held.groups.some((group) => this.#heldBy(group).some(isNear));
+      const near = [...members.flatMap((member) => this.#heldBy(member)), ...late].filter(leadsNear);
+      return [...new Set(near.flatMap(({ gain }) => gain ?? []))];
+    });
   }
 
   #areTogether(stack: string, other: string): boolean {

@@ -139,9 +139,7 @@ const loadedBy = onceWeakly((_port: object) => new Map<string, ReturnType<typeof
 
 function othersOf(run: PruningRun): ReturnType<typeof loadOthers> {
   const [loaded, key] = [loadedBy(run.ports.listedStacks ?? run.ports), JSON.stringify([run.target, ...run.stacks])];
-  const loading = loaded.get(key) ?? loadOthers(run);
-  loaded.set(key, loading);
-  return loading;
+  return loaded.getOrInsertComputed(key, () => loadOthers(run));
 }
 
 async function loadOthers(run: PruningRun) {

@@ -201,7 +201,6 @@ export function withHeldDependants(holds: ReadonlyMap<StepRun, RemovalHold>, run
   const dependants = new Map<string, StepRun[]>();
   for (const run of runs.filter((one) => one.kind === 'delete' && removesResource(one)))
     for (const address of blockersOf(run)) append(dependants, address, run);
-  for (const [{ address }, hold] of all)
-    for (const run of dependants.get(address) ?? []) if (!all.has(run)) all.set(run, hold);
+  for (const [{ address }, hold] of all) for (const run of dependants.get(address) ?? []) all.getOrInsert(run, hold);
   return all;
 }

@@ -247,8 +247,7 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
   const losers = new Map<StepRun, Map<string, Loser>>();
   const add = (run: StepRun, user: User, address: string | undefined, loss: Loss) => {
     const name = userName(user, address);
-    const known = losers.get(run) ?? new Map<string, Loser>();
-    if (!known.has(hintText(name))) losers.set(run, known.set(hintText(name), { name, loss }));
+    losers.getOrInsertComputed(run, () => new Map()).getOrInsert(hintText(name), { name, loss });
   };
   const byAddress = new Map(runs.map((run) => [run.address, run]));
   const follows = (address: string | undefined, run: StepRun) => followsReplacement(byAddress.get(address ?? ''), run);

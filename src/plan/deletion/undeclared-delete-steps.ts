@@ -41,11 +41,11 @@ export async function removalsOf(context: Planning, undeclared: Undeclared, unsa
   const { playbook, options, target, declared } = context.prepared;
   const run = { ...context, ownership, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
   const listed = await declaredByListedStacks(run, undeclared.selected);
-  for (const [urn, why] of listed.kept) if (!undeletable.has(urn)) undeletable.set(urn, why);
+  for (const [urn, why] of listed.kept) undeletable.getOrInsert(urn, why);
   // A destroy works without any folder.
   for (const { urn } of isConverging(context.prepared) ? listed.unbuilt : [])
-    if (!undeletable.has(urn)) undeletable.set(urn, phrase('maybe_declared'));
-  for (const [urn, why] of heldByDefault(context, undeclared)) if (!undeletable.has(urn)) undeletable.set(urn, why);
+    undeletable.getOrInsert(urn, phrase('maybe_declared'));
+  for (const [urn, why] of heldByDefault(context, undeclared)) undeletable.getOrInsert(urn, why);
   return { ownership, pruned, undeletable, moved: listed.kept, diagnostics: [...diagnostics, ...listed.diagnostics] };
 }
 

@@ -73,9 +73,9 @@ export async function readInputFiles(
   return forEach(requests, ({ step }) => {
     const source = sources.get(step) ?? [];
     const key = JSON.stringify(source);
-    const file = read.get(key) ?? ('path' in source ? readFile(source, tokens, room) : pack(source, tokens));
-    read.set(key, file);
-    return file;
+    return read.getOrInsertComputed(key, () =>
+      'path' in source ? readFile(source, tokens, room) : pack(source, tokens),
+    );
   });
 }
 

@@ -102,8 +102,7 @@ export class KeyLevel {
   place(key: PlaceKey): Place | undefined {
     // In `project: "{{ infra.project }}-logs"`, the template reads the inherited value.
     if (this.#open.has(key)) return this.#source.outer?.place(key);
-    if (!this.#places.has(key)) this.#places.set(key, this.#render(key) ?? this.#inherited(key));
-    return this.#places.get(key);
+    return this.#places.getOrInsertComputed(key, () => this.#render(key) ?? this.#inherited(key));
   }
 
   /** The value of the level's own key. */

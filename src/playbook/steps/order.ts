@@ -57,7 +57,7 @@ export class Order {
   }
 
   #add(later: WorkflowEntry, earlier: Dependency): void {
-    this.#before.set(later, (this.#before.get(later) ?? new Set()).add(earlier));
+    this.#before.getOrInsertComputed(later, () => new Set()).add(earlier);
   }
 
   #addDependsOn(entry: WorkflowEntry): void {

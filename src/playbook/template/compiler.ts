@@ -90,9 +90,7 @@ export class TemplateCompiler {
   /** Like `withItemSpeltOut`, but throws as `compile` does, so that an error quotes the text as it is written. */
   spellOutItem(text: string): string {
     this.compile(text);
-    const speltOut = this.#speltOut.get(text) ?? withItemSpeltOut(text);
-    this.#speltOut.set(text, speltOut);
-    return speltOut;
+    return this.#speltOut.getOrInsertComputed(text, () => withItemSpeltOut(text));
   }
 
   /** Throws TemplateError or ParserNeeded. */

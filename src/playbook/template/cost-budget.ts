@@ -127,11 +127,9 @@ export class Budget {
       const { values, characters } = weightOf(value);
       return values + Math.floor(characters / 32);
     }
-    const known = this.#sizes.get(value);
-    if (known !== undefined) return known;
-    const ofKeys = Array.isArray(value) ? 0 : Object.keys(value).reduce((sum, key) => sum + (key.length >> 5), 0);
-    const size = Object.values(value).reduce<number>((sum, item) => sum + this.sizeOf(item as Rendered), 1 + ofKeys);
-    this.#sizes.set(value, size);
-    return size;
+    return this.#sizes.getOrInsertComputed(value, () => {
+      const ofKeys = Array.isArray(value) ? 0 : Object.keys(value).reduce((sum, key) => sum + (key.length >> 5), 0);
+      return Object.values(value).reduce<number>((sum, item) => sum + this.sizeOf(item as Rendered), 1 + ofKeys);
+    });
   }
 }

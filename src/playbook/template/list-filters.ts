@@ -143,7 +143,7 @@ function firstOfEach(list: readonly Known[], budget: Budget, key = (item: Known)
   for (const item of list) {
     const identity = identityOf(key(item), budget);
     budget.steps(1 + identity.length / 16);
-    if (!byIdentity.has(identity)) byIdentity.set(identity, item);
+    byIdentity.getOrInsert(identity, item);
   }
   return byIdentity;
 }

@@ -75,7 +75,7 @@ export class Findings {
     if (item.severity === 'error') this.#state.reports += 1;
     if (this.#state.items.size >= MAX_FINDINGS && !isFirstError) return;
     const key = JSON.stringify([item.code, detailText(item), item.source]);
-    if (!this.#state.items.has(key)) this.#state.items.set(key, item);
+    this.#state.items.getOrInsert(key, item);
   }
 
   /** For work that may have to start over. */

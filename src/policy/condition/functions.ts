@@ -72,12 +72,10 @@ export class Functions {
 
   binary(name: string, isMethod: boolean): BinaryOperation {
     const key = isMethod ? `.${name}` : name;
-    const known = this.#binaries.get(key);
-    if (known !== undefined) return known;
-    const operation = this.named(name, isMethod);
-    const made = this.#withShortcut(name, (a, b) => operation([a, b]));
-    this.#binaries.set(key, made);
-    return made;
+    return this.#binaries.getOrInsertComputed(key, () => {
+      const operation = this.named(name, isMethod);
+      return this.#withShortcut(name, (a, b) => operation([a, b]));
+    });
   }
 
   readonly convert = (type: 'duration' | 'timestamp', text: string): Value => this.#callStandard(type, false, [text]);

@@ -72,9 +72,8 @@ async function sparingDeclared(ports: CleanUpOptions, found: FoundOrphans, { sta
   const kept = new Map(moved);
   for (const prepared of found.playbooks)
     for (const [urn, heir] of await heirsOfOrphans({ ...run, prepared }, orphans))
-      if (!kept.has(urn)) kept.set(urn, whyStays(heir));
-  for (const { urn } of atUncertainServer(found.playbooks, orphans))
-    if (!kept.has(urn)) kept.set(urn, phrase('several_servers'));
+      kept.getOrInsertComputed(urn, () => whyStays(heir));
+  for (const { urn } of atUncertainServer(found.playbooks, orphans)) kept.getOrInsert(urn, phrase('several_servers'));
   const warnings = [...kept].map(([urn, why]) => {
     const way = why.key === 'several_servers' ? NAME_SERVER : handOverHint(run, urn, why);
     const hint = way ?? advice`To leave it to that step: ${infra('forget', urn)}`;

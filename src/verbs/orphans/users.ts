@@ -107,7 +107,7 @@ export class UnmanagedUses {
     const along = adopted.flatMap(({ usage }) => usage.along.map(asOwned));
     const ofOthers = [adopted, inStates].flatMap((list) => list.flatMap(({ owned }) => owned ?? []));
     const owned = new Map(log.model.owned);
-    for (const one of [...homes.map(asOwned), ...ofOthers, ...along]) if (!owned.has(one.urn)) owned.set(one.urn, one);
+    for (const one of [...homes.map(asOwned), ...ofOthers, ...along]) owned.getOrInsert(one.urn, one);
 
     this.owners = owners;
     this.ownership = new Ownership(catalogues, { ...log.model, owned });

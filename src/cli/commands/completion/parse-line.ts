@@ -1,4 +1,5 @@
 import { Option } from 'commander';
+import { append } from '../../../core/graph.ts';
 import { FLAGS, type Flag } from '../../../library/flags.ts';
 import type { CommandSpec } from '../../command.ts';
 
@@ -39,7 +40,7 @@ export function readLine(command: CommandSpec, words: readonly string[]): Line {
   let flag: NamedFlag | null = null;
   for (const part of parts.filter((one) => one !== '=')) {
     if (flag !== null) {
-      given.set(flag.name, [...(given.get(flag.name) ?? []), part]);
+      append(given, flag.name, part);
       flag = null;
     } else if (part.startsWith('-')) {
       flag = flags.find(({ name, takesValue }) => name === part && takesValue) ?? null;

@@ -75,7 +75,7 @@ function withDiskUsers(stored: readonly Stored[]): readonly Stored[] {
   ))
     for (const { source } of objectsAt(body, 'disks')) {
       const disk = String(source).replace(/^.*?(?=projects\/)/, '');
-      users.set(disk, [...(users.get(disk) ?? []), `https://www.googleapis.com/compute/v1/${name}`]);
+      users.getOrInsert(disk, []).push(`https://www.googleapis.com/compute/v1/${name}`);
     }
   return stored.map((one) => {
     const own = users.get(one.name);

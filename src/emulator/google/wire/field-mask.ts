@@ -32,8 +32,7 @@ function parse(fields: string): Mask {
   const readPath = (mask: Mask): void => {
     const name = tokens[position++];
     if (name === undefined || /[(),/]/.test(name)) throw invalidArgument(`Invalid field selection ${fields}`);
-    const below = mask.get(name) ?? new Map();
-    mask.set(name, below);
+    const below = mask.getOrInsertComputed(name, () => new Map());
     if (tokens[position] === '/') {
       position++;
       readPath(below);

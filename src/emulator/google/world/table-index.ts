@@ -27,7 +27,7 @@ export class TableIndex<T> {
     for (const key of this.unindexed.splice(0)) {
       const entry = table[key];
       for (const name of entry === undefined ? [] : this.groupsOf(entry, key))
-        this.groups.set(name, (this.groups.get(name) ?? new Set<string>()).add(key));
+        this.groups.getOrInsertComputed(name, () => new Set<string>()).add(key);
     }
     return [...(this.groups.get(group) ?? [])].flatMap((key) => {
       const entry = table[key];

@@ -318,7 +318,7 @@ export class Recording implements ReadRecorder {
 
   listed(path: string): void {
     const name = this.#nameOf(path);
-    if (!this.files.has(name)) this.files.set(name, ONLY_LISTED);
+    this.files.getOrInsert(name, ONLY_LISTED);
   }
 
   lookedAt(path: string): void {

@@ -109,7 +109,7 @@ function splitGrants(input: ValueObject): Expansion | null {
     const isNamesake = isUnknown(first) && display(first) !== display(grant[1]);
     const name = isNamesake ? String(display(grant[1])) : names[1];
     const [identity, keys] = [identityOf(name), [names[0], name].filter((_, index) => hasBracket[index])];
-    if (!parts.has(identity)) parts.set(identity, { keys, input: { ...rest, role: grant[0], member: grant[1] } });
+    parts.getOrInsert(identity, { keys, input: { ...rest, role: grant[0], member: grant[1] } });
   }
   const empty = isAuthoritative({ input }) ? emptyParts(role, member, rest, parts.size) : [];
   return { parts: [...parts.values(), ...empty], writtenAs: { role: (map ?? role).key, member: (map ?? member).key } };

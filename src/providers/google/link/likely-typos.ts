@@ -23,8 +23,7 @@ export function typoWarnings(drafts: readonly Draft[]): readonly Diagnostic[] {
     visitTexts(draft.desired, [], (text, keys) => {
       const slip = slipIn(text, keys, draft);
       if (slip === null) return;
-      const first = byDetail.get(slip.detail) ?? { slip, step: draft.step, addresses: new Set() };
-      byDetail.set(slip.detail, first);
+      const first = byDetail.getOrInsertComputed(slip.detail, () => ({ slip, step: draft.step, addresses: new Set() }));
       first.addresses.add(draft.address);
     });
   return [...byDetail.values()].map(({ slip, step, addresses }) => {

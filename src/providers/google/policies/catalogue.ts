@@ -107,8 +107,8 @@ const typesOfService = once((service: string): ReadonlyMap<string, readonly stri
   const types = new Map<string, string[]>();
   const add = (name: string, kind: string) => {
     const key = name.toLowerCase();
-    const kinds = types.get(key) ?? [];
-    if (!kinds.includes(kind)) types.set(key, [...kinds, kind]);
+    const kinds = types.getOrInsert(key, []);
+    if (!kinds.includes(kind)) kinds.push(kind);
   };
   const versions = versionsOf(service);
   for (const version of versions.some(isStable) ? versions.filter(isStable) : versions)

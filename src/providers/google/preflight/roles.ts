@@ -33,12 +33,10 @@ const ROLES_WITH = new Map<string, readonly string[]>();
 
 function rolesWith(permission: string): readonly string[] {
   if (permission === PAYLOAD_ACCESS?.permission) return PAYLOAD_ACCESS.roles;
-  const known = ROLES_WITH.get(permission);
-  if (known !== undefined) return known;
-  const listed = KNOWN.get(keyOf(permission))?.roles.split(' ') ?? [];
-  const roles = [usualRole(permission) ?? [], listed.map((name) => `roles/${name}`)].flat();
-  ROLES_WITH.set(permission, roles);
-  return roles;
+  return ROLES_WITH.getOrInsertComputed(permission, () => {
+    const listed = KNOWN.get(keyOf(permission))?.roles.split(' ') ?? [];
+    return [usualRole(permission) ?? [], listed.map((name) => `roles/${name}`)].flat();
+  });
 }
 
 export function smallestRole(permission: string): string | null {

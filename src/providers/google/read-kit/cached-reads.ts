@@ -83,8 +83,7 @@ export class Reads {
 
   /** Runs `read` once for a key. Start the key with a word that no other caller uses. */
   cached<T>(key: string, read: () => T): T {
-    if (!this.#cache.has(key)) this.#cache.set(key, read());
-    return this.#cache.get(key) as T;
+    return this.#cache.getOrInsertComputed(key, () => read()) as T;
   }
 
   isCached(key: string): boolean {

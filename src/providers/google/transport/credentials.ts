@@ -144,9 +144,7 @@ async function forCloud(request: CredentialRequest, auth: AuthSpec, caller?: Cal
 function sharedSource(signIns: Map<string, TokenSource>, credential: GoogleCredential): TokenSource {
   const { description, file, bearer, scopes, impersonate, quotaProject } = credential;
   const key = sha256Hex(JSON.stringify([description, file, bearer?.issued(), scopes, impersonate, quotaProject]));
-  const source = signIns.get(key) ?? googleSource(credential);
-  signIns.set(key, source);
-  return source;
+  return signIns.getOrInsertComputed(key, () => googleSource(credential));
 }
 
 function impersonationChain(chosen: string | undefined, environment: EnvVars): readonly string[] {

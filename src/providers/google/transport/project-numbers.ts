@@ -27,9 +27,7 @@ export class ProjectNumbers {
 
   /** Reads a project that no response has shown yet, once. Undefined if that read fails. */
   of(id: string, signal: AbortSignal | undefined): Promise<string | undefined> {
-    const number = this.#byId.get(id) ?? this.#read(id, signal);
-    this.#byId.set(id, number);
-    return number;
+    return this.#byId.getOrInsertComputed(id, () => this.#read(id, signal));
   }
 
   async #read(id: string, signal: AbortSignal | undefined): Promise<string | undefined> {

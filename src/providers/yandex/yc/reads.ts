@@ -338,9 +338,7 @@ function folderReads(yc: Yc) {
 }
 
 function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
-  const value = known.get(key) ?? make();
-  known.set(key, value);
-  return value;
+  return known.getOrInsertComputed(key, make);
 }
 
 /** Lists a kind. If the list is cut off, the resource of this name is looked up and added. */

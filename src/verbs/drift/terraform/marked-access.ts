@@ -63,9 +63,7 @@ function hiderOfEntry({ urn, desired }: DriftEntry): Hide {
   const marks = new Map<string, string>();
   const hide = (found: string) => {
     if (stored.has(found) || PUBLIC.test(found)) return found;
-    const mark = marks.get(found) ?? markAt(marks.size);
-    marks.set(found, mark);
-    return mark;
+    return marks.getOrInsertComputed(found, () => markAt(marks.size));
   };
   return (text) => (text === urn ? text : replaceAccess(text, hide));
 }

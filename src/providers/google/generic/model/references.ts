@@ -68,9 +68,7 @@ const treeOf = onceWeakly((references: References): Tree => {
   const root: Tree = { members: new Map() };
   for (const [path, reference] of Object.entries(references)) {
     const leaf = path.split('.').reduce<Tree>((outer, key) => {
-      const inner = outer.members.get(key) ?? { members: new Map() };
-      outer.members.set(key, inner);
-      return inner;
+      return outer.members.getOrInsertComputed(key, () => ({ members: new Map() }));
     }, root);
     leaf.reference = reference;
   }

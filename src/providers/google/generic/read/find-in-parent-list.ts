@@ -148,13 +148,12 @@ function siblingsOf({ collection }: Resource, { declaration, peers }: Target): r
   };
   const { name } = declaration.action;
   const byAction = declaredByPeers(peers);
-  const byPlace =
-    byAction.get(name) ??
+  const byPlace = byAction.getOrInsertComputed(name, () =>
     Map.groupBy(
       peers.filter(({ action }) => action.name === name),
       placeOf,
-    );
-  byAction.set(name, byPlace);
+    ),
+  );
   return byPlace.get(placeOf(declaration)) ?? [];
 }
 

@@ -16,9 +16,10 @@ export class ListIndex {
   static of(items: readonly JsonObject[], resource: Resource): ListIndex {
     const place = `${resource.project} ${resource.collectionName}`;
     const byPlace = ListIndex.#known(items);
-    const index = byPlace.get(place) ?? new ListIndex(items.map((body) => ({ name: resource.nameOf(body), body })));
-    byPlace.set(place, index);
-    return index;
+    return byPlace.getOrInsertComputed(
+      place,
+      () => new ListIndex(items.map((body) => ({ name: resource.nameOf(body), body }))),
+    );
   }
 
   private constructor(listed: readonly Live[]) {

@@ -1,3 +1,4 @@
+import { append } from '../../../../core/graph.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
 import { mayBeCredential } from '../../../../core/secrets/secret-forms.ts';
@@ -168,7 +169,7 @@ function leavesByField(live: JsonObject, schema: Field, places: readonly Keys[])
   const found = new Map<string, Json[]>();
   const note = (leaf: Json, keys: Keys) => {
     const { path } = fieldsAlong(schema, keys, live).at(-1) ?? schema;
-    found.set(path, [...(found.get(path) ?? []), leaf]);
+    append(found, path, leaf);
   };
   for (const keys of places) eachLeaf(memberAt(live, keys) ?? null, (leaf, inner) => note(leaf as Json, inner), keys);
   return found;
