@@ -35,7 +35,7 @@ function exemption(entry: string): RegExp {
   const [host = '', port] = entry.replace(/^https?:\/\/|^\*?\.|\/$/g, '').split(/:(?=\d+$)/);
   // A URL leaves the default port out.
   const ports = port === undefined ? '(:\\d+)?' : `:${port}`.replace(/^:443$/, '');
-  return new RegExp(`^https?://([^/]*\\.)?${host.replace(/\W/g, '\\$&')}${ports}/`, 'i');
+  return new RegExp(`^https?://([^/]*\\.)?${RegExp.escape(host)}${ports}/`, 'i');
 }
 
 /** Plain http is for local servers, and never goes through a proxy. */

@@ -10,7 +10,7 @@ import { child } from '../yaml/tree.ts';
 import { edited, type InputDiff, type InputEdit, isSameValue, KEY_LABELS, valueAtPath } from './input-edits.ts';
 import type { Override } from './stack-overrides.ts';
 
-const LABEL_PATH = new RegExp(`^(${LABEL_FIELDS.join('|').replaceAll('.', '\\.')})(?:\\.(.+))?$`);
+const LABEL_PATH = new RegExp(`^(${LABEL_FIELDS.map(RegExp.escape).join('|')})(?:\\.(.+))?$`);
 
 /** The edits of the key's labels that a difference needs. `values` are the step's `editableValues`. */
 export function labelEdits(values: JsonObject, { path, desired, actual }: InputDiff): readonly InputEdit[] {

@@ -8,10 +8,7 @@ export class KeyedMutex {
   async runExclusive<T>(id: string | null, hooks: Partial<WriteHooks>, work: () => Promise<T>): Promise<T> {
     if (id === null) return await work();
     const earlier = this.#last.get(id);
-    let release = (): void => undefined;
-    const own = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: own, resolve: release } = Promise.withResolvers<void>();
     this.#last.set(id, own);
     try {
       // Waits without its parallelism slot, which the earlier write may need in order to finish.

@@ -25,10 +25,7 @@ export class EarlyAnswers<Answer> {
   ask(request: string, send: (early: EarlyRequest) => Promise<Answer>): Promise<Answer> {
     const known = this.#entries.get(request);
     if (known !== undefined) return known.answer;
-    let decide = () => {};
-    const decided = new Promise<void>((resolve) => {
-      decide = resolve;
-    });
+    const { promise: decided, resolve: decide } = Promise.withResolvers<void>();
     const isTaken = () => this.#entries.get(request)?.isTaken === true;
     const answer = send({ dropped: this.#dropping.signal, decided, isTaken });
     return this.#keep(request, { answer, isTaken: false, decide });

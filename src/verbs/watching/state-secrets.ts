@@ -34,7 +34,7 @@ function copyHider(secrets: readonly string[]): (text: string) => string {
   const hide = textHider(secrets, SHORTEST);
   const short = [...new Set(secrets)].filter(({ length }) => length > 0 && length < SHORTEST);
   if (short.length === 0) return hide;
-  const any = short.map((secret) => secret.replace(/\W/g, '\\$&')).join('|');
+  const any = short.map(RegExp.escape).join('|');
   const alone = new RegExp(String.raw`^(${any})(?=$|[/@])|(?<=[/:@'"])(${any})(?![\w-])`, 'g');
   return (text) => hide(text).replace(alone, REDACTED);
 }

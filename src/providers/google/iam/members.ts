@@ -160,7 +160,7 @@ const likely = (detail: string, hint?: Hint): FormatProblem => ({ detail, ...(hi
 
 /** In a pattern, `#` is a number and `*` any string without `@`. */
 export function memberMatcher(patterns: readonly string[]): (member: string) => boolean {
-  const literals = patterns.map((pattern) => normalizeMember(pattern).replace(/[.+?^${}()|[\]\\/-]/g, '\\$&'));
-  const forms = literals.map((text) => new RegExp(`^${text.replaceAll('#', '[0-9]+').replaceAll('*', '[^@]*')}$`));
+  const sourceOf = (text: string) => text.split('*').map(RegExp.escape).join('[^@]*');
+  const forms = patterns.map((one) => new RegExp(`^${normalizeMember(one).split('#').map(sourceOf).join('[0-9]+')}$`));
   return (member) => forms.some((form) => form.test(normalizeMember(member)));
 }

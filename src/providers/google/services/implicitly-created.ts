@@ -8,7 +8,7 @@ type NamesOf = (desired: ValueObject) => readonly RegExp[];
 
 /** Matches the names with these ids in the step's project, in any place. `*` and an unknown project match anything. */
 function withIds(idsOf: (ownId: string, desired: ValueObject) => readonly unknown[]): NamesOf {
-  const source = (text: string) => text.replace(/[^\w*-]/g, '\\$&').replaceAll('*', '[^/]*');
+  const source = (text: string) => text.split('*').map(RegExp.escape).join('[^/]*');
   return (desired) => {
     const name = textAt(desired, 'name');
     const project = projectOf(name) || textAt(desired, 'project_id') || '*';

@@ -44,7 +44,7 @@ const DOMAINS = [
   ...DERIVED_DOMAINS,
 ];
 /** As a PostgreSQL user, a service account's address ends in `.iam`. */
-const GOOGLES_DOMAIN = new RegExp(`^[\\w.@-]*\\.(${DOMAINS.join('|').replaceAll('.', '\\.')}|iam(?![.-]))\\b`);
+const GOOGLES_DOMAIN = new RegExp(`^[\\w.@-]*\\.(${DOMAINS.map(RegExp.escape).join('|')}|iam(?![.-]))\\b`);
 /** Fields in which dots separate a project, a dataset and a table. */
 const HAS_TABLES = /query|table|definitionBody/i;
 
