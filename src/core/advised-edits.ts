@@ -10,6 +10,7 @@
 
 import { type Advice, advice, type Hint, joinHints, lineToPaste, type PlainEdit, sentence } from './command-hints.ts';
 import { shortList } from './diagnostics.ts';
+import { distinctBy } from './distinct.ts';
 import { withValueFor } from './stack-choices.ts';
 
 export type EditValue = NonNullable<PlainEdit['value']>;
@@ -169,7 +170,7 @@ function clausesOf(verb: Remedy['verb'], all: readonly AdvisedEdit[]): string {
   const edits = all.filter((edit) => !isCondition(edit));
   const clauses = [...Map.groupBy(edits, ({ file, step }) => `${file} ${step}`).values()].map((own) => {
     const reach = own.find((edit) => edit.reach !== undefined)?.reach;
-    const distinct = [...new Map(own.map((edit) => [editWords(edit), edit])).values()];
+    const distinct = distinctBy(own, editWords);
     return { own, action: actionOf(verb, distinct), reach: reach === undefined ? '' : REACH[reach] };
   });
   const alike = [...Map.groupBy(clauses, ({ action, reach }) => action + reach).values()].map((group) => {

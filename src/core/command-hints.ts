@@ -3,6 +3,7 @@
 // a `gcloud` or `yc` command. The layout also never wraps a command, so that it can be pasted.
 // A resource in a sentence is data too: JSON prints its URN, and a report for people names its step.
 
+import { distinctBy } from './distinct.ts';
 import { isUrn } from './steps/address.ts';
 
 export type SuggestedVerb =
@@ -220,7 +221,7 @@ export function mapTexts(hint: Hint, change: (text: string) => Hint): Hint {
 }
 
 export function distinctHints(hints: readonly Hint[]): readonly Hint[] {
-  return [...new Map(hints.map((hint) => [hintText(hint), hint])).values()];
+  return distinctBy(hints, hintText);
 }
 
 export function joinHints(hints: readonly Hint[], separator: Hint): Hint {

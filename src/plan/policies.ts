@@ -1,7 +1,9 @@
 // Checks a step against the user's policies. Each step is checked when it is planned, and again just before its write.
+
 import type { Change } from '../core/changes/change.ts';
 import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
 import { type Diagnostic, detailText, problemKey } from '../core/diagnostics.ts';
+import { distinctBy } from '../core/distinct.ts';
 import { type ChangeKind, goesWithContainer, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import {
   findingDiagnostic,
@@ -180,5 +182,5 @@ function openingSecretOf({ item: { catalogue, spec }, kind, desired, live, chang
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {
   if (found.length < 2 || new Set(found.map(detailText)).size === found.length) return found;
-  return [...new Map(found.map((one) => [problemKey(one), one])).values()];
+  return distinctBy(found, problemKey);
 }

@@ -1,9 +1,11 @@
 // A replacement builds its resource from the step alone. So it changes more than an update would: each value that
 // somebody else has set goes too.
+
 import { changesSince, mayBeChosen, type Setting, type UndeclaredFields } from '../core/changes/baseline.ts';
 import type { Reset, UnmanagedField } from '../core/changes/change.ts';
 import { type Danger, type DangerKind, dangersBetween } from '../core/changes/dangers.ts';
 import { differencesOf } from '../core/changes/differences.ts';
+import { distinctBy } from '../core/distinct.ts';
 import type { Baseline } from '../core/log/facts.ts';
 import { baselineAsCreated } from '../core/log/fold.ts';
 import { isAtOrBelow, withValue } from '../core/value-paths.ts';
@@ -24,7 +26,7 @@ export function resetsOf(run: PlannedStep): readonly Reset[] {
         path === reset.path || (isAtOrBelow(reset.path, path) && (desired === null || reset.cause !== 'undeclared')),
     );
   const all = [...(live.furtherResets?.() ?? []), ...undeclaredResets(run)];
-  return [...new Map(all.map((reset) => [reset.path, reset])).values()].filter((reset) => !isShown(reset));
+  return distinctBy(all, ({ path }) => path).filter((reset) => !isShown(reset));
 }
 
 const OPENING: readonly DangerKind[] = ['public-access', 'protection-off'];

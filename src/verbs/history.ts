@@ -1,5 +1,6 @@
 // `infra history`: groups the log's rows by the run that wrote them.
 
+import { distinctBy } from '../core/distinct.ts';
 import type { PastChange, PastRun } from '../core/documents/reports.ts';
 import { type ChangedField, claimKey, earlierClaimKey, FactChanges, hasValues } from '../core/log/fact-changes.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -41,8 +42,8 @@ export async function findRuns(logs: readonly HasHistory[], request: HistoryRequ
   }
   const runs = sortByRank(histories, ({ time }, before) => Math.max(before, timeOf(time) ?? before));
   // One log may be a copy of another.
-  const distinct = new Map(runs.map((run) => [`${run.execution_id} ${run.time}`, run]));
-  return [...distinct.values()].reverse().slice(0, request.limit ?? undefined);
+  const distinct = distinctBy(runs, (run) => `${run.execution_id} ${run.time}`);
+  return distinct.reverse().slice(0, request.limit ?? undefined);
 }
 
 /** Older rows still fill it in. */

@@ -1,6 +1,7 @@
 // `infra why MEMBER`: the roles of a member, directly and through groups.
 
 import { onePerDetail } from '../core/diagnostics.ts';
+import { distinctBy } from '../core/distinct.ts';
 import type { Access, AccessReport } from '../core/documents/access-report.ts';
 import { type FoundGrants, type UncoveredGrant, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf, NO_LOG } from '../core/documents/unchecked-reasons.ts';
@@ -65,7 +66,10 @@ export function findAccess(request: AccessRequest): AccessReport {
 
 /** The grants that nobody owns, each once. Several stacks may have searched one policy. */
 function unownedIn(live: readonly FoundGrants[]): readonly UncoveredGrant[] {
-  return [...new Map(live.flatMap(({ grants }) => grants).map((grant) => [grant.urn, grant])).values()];
+  return distinctBy(
+    live.flatMap(({ grants }) => grants),
+    ({ urn }) => urn,
+  );
 }
 
 /** Each known group as a member, by its cloud id. */

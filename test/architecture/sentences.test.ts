@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Node, TemplateExpression } from 'typescript/ast';
 import * as ast from 'typescript/ast/is';
-import { API, type Type } from 'typescript/sync';
+import { API, SignatureKind, type Type } from 'typescript/sync';
 import { afterAll, expect, test } from 'vitest';
 
 /** Their texts are hashed, or are written to a playbook. */
@@ -46,11 +46,14 @@ const EXAMPLES: readonly (readonly [code: string, mistakes: readonly string[]])[
   ['new Set([why.detail])', ['a sentence is no key: new Set([why.detail])']],
   ['new Map([[why.detail, why]])', ['a sentence is no key: new Map([[why.detail, why]])']],
   ['new Map([[stack, why.detail]])', []],
+  ['distinctBy([why], (one) => one.detail)', ['a sentence is no key: (one) => one.detail']],
+  ['distinctBy([why], (one) => hintText(one.detail))', []],
   ['Map.groupBy([why], (one) => one.detail)', ['a sentence is no key: Map.groupBy([why], (one) => one.detail)']],
 ];
 const EXAMPLES_FILE = resolve('src/examples.ts');
 const EXAMPLES_TEXT = `
 import { advice, type Hint, hintText, mention, sentence } from './core/command-hints.ts';
+import { distinctBy } from './core/distinct.ts';
 declare const why: { detail: Hint; hint: Hint | null }, stack: string, urn: string;
 ${EXAMPLES.map(([code]) => `${code.replaceAll('#', '$')};`).join('\n')}`;
 
@@ -92,6 +95,12 @@ const holdsSentence = (type: Type) =>
 /** Two lists with the same parts are different keys. */
 const isKeyedBySentence = (type: Type) => argumentsOf(type).slice(0, 1).some(hasParts);
 
+const returnsSentence = (type: Type) =>
+  checker.getSignaturesOfType(type, SignatureKind.Call).some((one) => {
+    const result = checker.getReturnTypeOfSignature(one);
+    return result !== undefined && hasParts(result);
+  });
+
 /** An expression that is a mistake if its type `isWrong`. */
 interface Suspect {
   readonly node: Node;
@@ -120,8 +129,10 @@ function suspectsAt(node: Node): readonly Suspect[] {
   if (!ast.isCallExpression(node) && !ast.isNewExpression(node)) return [];
   const called = node.expression.getText();
   if (/^(String|JSON\.stringify)$/.test(called)) return asText(node.arguments?.slice(0, 1) ?? [], holdsSentence);
-  if (!/^(Set|Map|Map\.groupBy)$/.test(called)) return [];
-  return [{ node, isWrong: isKeyedBySentence, mistake: (code) => `a sentence is no key: ${code}` }];
+  const mistake = (code: string) => `a sentence is no key: ${code}`;
+  const keyOf = called === 'distinctBy' ? node.arguments?.[1] : undefined;
+  if (keyOf !== undefined) return [{ node: keyOf, isWrong: returnsSentence, mistake }];
+  return /^(Set|Map|Map\.groupBy)$/.test(called) ? [{ node, isWrong: isKeyedBySentence, mistake }] : [];
 }
 
 function suspectsInTemplate(template: TemplateExpression, mayPrintUrns: boolean): readonly Suspect[] {

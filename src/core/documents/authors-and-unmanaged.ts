@@ -1,5 +1,6 @@
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Hint } from '../command-hints.ts';
+import { distinctBy } from '../distinct.ts';
 import { compareText } from '../graph.ts';
 import type { Priced, PricedEntry } from '../prices/price.ts';
 import { jsonEquals } from '../values/value.ts';
@@ -24,7 +25,7 @@ export function newestAuthors(...lists: readonly (readonly Author[])[]): readonl
 
 /** The first entry of each author. */
 export function distinctAuthors(authors: readonly Author[]): readonly Author[] {
-  return authors.filter((one, at) => authors.findIndex(({ who }) => who === one.who) === at);
+  return distinctBy(authors, ({ who }) => who, 'first');
 }
 
 /** A finding to which `--who` adds the authors of the change. */

@@ -1,6 +1,8 @@
 // Looks at all the errors of a run together, so that each mistake stands once, with the best hint for it.
+
 import { advice, type Hint, hintText, linesToPaste } from '../../core/command-hints.ts';
 import { type Diagnostic, inOwnFile, isError, problemKey } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import { nearest } from '../../core/text/did-you-mean.ts';
 import { explanationOf, terraformHint } from '../wiring/catalogues.ts';
 import { CLOUDS, cloudOf } from '../wiring/registry.ts';
@@ -62,7 +64,7 @@ function withoutRepeats(all: readonly Diagnostic[]): readonly Diagnostic[] {
     const isOfText = usedAt !== undefined || inPlaybook?.strayKey !== undefined || inPlaybook?.missing !== undefined;
     return isOfText ? `${problemKey(found)} ${file}:${line}:${column}` : found;
   };
-  return [...Map.groupBy(all, keyOf).values()].flatMap((same) => same.slice(0, 1));
+  return distinctBy(all, keyOf, 'first');
 }
 
 /** Names our word wherever a playbook has one of Terraform's. The importer's rules load only for such an error. */

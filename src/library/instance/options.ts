@@ -1,5 +1,7 @@
 // The options of `openInfra` and of its methods. They are the flags in camel case, so both come from one table.
+
 import { failure } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { InvalidFlagValue } from '../flag-values.ts';
 import { FLAGS, type Flag, type FlagList, type FlagName, longName } from '../flags.ts';
@@ -56,8 +58,7 @@ const PRINTING_FLAGS: readonly FlagName[] = [
 
 export function optionsOfFlags(flags: FlagList): readonly Option[] {
   const options = flags.flatMap((flag) => optionsOfFlag(typeof flag === 'string' ? FLAGS[flag] : flag));
-  const byName = new Map(options.map((option) => [option.name, option]));
-  return [...byName.values()].filter(({ flag }) => !PRINTING_FLAGS.includes(flag));
+  return distinctBy(options, ({ name }) => name).filter(({ flag }) => !PRINTING_FLAGS.includes(flag));
 }
 
 function optionsOfFlag(given: Flag): readonly Option[] {

@@ -2,6 +2,7 @@
 
 import { hintText } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnosticsOf, isError, problemKey } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { ValidateReport } from '../../core/documents/reports.ts';
 import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
@@ -125,5 +126,5 @@ function isFinding({ severity, code }: Diagnostic): boolean {
 function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const keyOf = ({ code, source, detail, inPlaybook }: Diagnostic) =>
     JSON.stringify([code, source, inPlaybook?.detailInAnyStack ?? hintText(detail)]);
-  return [...Map.groupBy(diagnostics, keyOf).values()].flatMap((same) => same.slice(0, 1));
+  return distinctBy(diagnostics, keyOf, 'first');
 }

@@ -2,6 +2,7 @@
 
 import { ITS_FILE, listingWords } from '../../core/advised-listings.ts';
 import { failure } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import {
@@ -31,8 +32,12 @@ export async function selectStacks(call: Call): Promise<SelectedStacks> {
   const sources = new Map(
     await Promise.all(names.map(async (name) => [name, await readStack(call, config, name)] as const)),
   );
-  const files = new Map([...sources.values()].flatMap(({ files }) => files.map((file) => [file.fullPath, file])));
-  await checkUnusedConfigs(call, config, [...files.values()]);
+  const files = [...sources.values()].flatMap(({ files }) => files);
+  await checkUnusedConfigs(
+    call,
+    config,
+    distinctBy(files, ({ fullPath }) => fullPath),
+  );
   return { config, sources };
 }
 

@@ -2,7 +2,7 @@
 
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
-import { append,  append } from '../../core/graph.ts';
+import { append } from '../../core/graph.ts';
 import { hasValues } from '../../core/log/fact-changes.ts';
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';

@@ -2,6 +2,7 @@
 // such a step or add a warning to it. grant-removals.ts then makes the delete steps for the grants.
 
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
 import { isMade } from '../../core/log/fold.ts';
@@ -94,7 +95,7 @@ function isUnread({ provider, change }: StepRun): boolean {
 async function noteUnread(context: PlanContext, unread: readonly StepRun[]): Promise<readonly Revision[]> {
   const detail = 'The step is authoritative, and its policy was not read. So its removals are not known.';
   const hint = 'A plan that reads the cloud lists each grant that it removes.';
-  const firsts = new Set([...Map.groupBy(unread, ({ item }) => fullStepName(item)).values()].map(([first]) => first));
+  const firsts = new Set(distinctBy(unread, ({ item }) => fullStepName(item), 'first'));
   const revisions: Revision[] = [];
   for (const run of unread) {
     const notes = firsts.has(run) ? [diagnostic('REMOVALS_UNKNOWN', detail, { hint })] : [];

@@ -1,5 +1,6 @@
 // Finds the dangers of a planned step, from its change, its diagnostics' codes and its values. A danger may quote a
 // diagnostic's text, but no decision here depends on that text.
+
 import type { Change, FieldDetails, Reset } from '../../core/changes/change.ts';
 import type { DangerCatalogue } from '../../core/changes/dangers.ts';
 import {
@@ -12,6 +13,7 @@ import {
 } from '../../core/changes/dangers.ts';
 import { hintText } from '../../core/command-hints.ts';
 import { type Code, detailText } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
 import { stackList } from '../../core/steps/reason-phrases.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
@@ -112,7 +114,7 @@ export function unmanagedDangers(fields: FieldDetails['unmanaged_fields'] = []):
 
 /** One danger for each text. Several fields of one new rule, such as a firewall's ports and ranges, share theirs. */
 function distinct(dangers: readonly DescribedDanger[]): readonly DescribedDanger[] {
-  return [...new Map(dangers.map((danger) => [danger.text, danger])).values()];
+  return distinctBy(dangers, ({ text }) => text);
 }
 
 export function droppedFields({ dropped = [], leaves = [] }: FieldDetails): readonly DescribedDanger[] {

@@ -3,6 +3,7 @@
 
 import { editsBetween, type InputEdit } from '../../core/changes/edits-since-apply.ts';
 import { editsToSend, valuesInForce } from '../../core/changes/open-edits.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { UnsentEdit } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
@@ -78,8 +79,7 @@ function knownEdits(former: Json, desired: ValueObject): readonly InputEdit[] {
     ...editsBetween(before, desired).map((edit) => asListEdit(edit, before, declared)),
     ...newNulls(before, declared),
   ];
-  const distinct = new Map(edits.map((edit) => [JSON.stringify(edit.keys), edit]));
-  return [...distinct.values()].filter((edit) => !isUnknownAt(desired, edit));
+  return distinctBy(edits, ({ keys }) => JSON.stringify(keys)).filter((edit) => !isUnknownAt(desired, edit));
 }
 
 /** A string or number in a list has no identity, so another one in its place is an edit of the list. */

@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { Ordering } from '../../core/graph.ts';
 import type { Secret } from '../../core/secrets/secret.ts';
 import { payloadPicked } from '../../core/secrets/secret-sources.ts';
@@ -87,7 +88,7 @@ export function refusedAuthorities(items: readonly LinkedStep[]): readonly Diagn
   const steps = items.filter(({ declaration }) => declaration.authority !== undefined).map(({ step }) => step);
   const detail = `exec does not take "${AUTHORITATIVE}": its removals need a reviewed plan.`;
   const hint = 'Plan and apply the playbook, or remove the input.';
-  return [...new Map(steps.map((step) => [step.name, step])).values()].map((step) =>
+  return distinctBy(steps, ({ name }) => name).map((step) =>
     diagnostic('INVALID_VALUE', detail, {
       address: step.address,
       source: positionOf(step, `input.${AUTHORITATIVE}`),

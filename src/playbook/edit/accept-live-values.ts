@@ -2,6 +2,7 @@
 
 import { dirname, join, resolve, sep } from 'node:path';
 import type { SourcePosition } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
 import { mayBeCredential } from '../../core/secrets/secret-forms.ts';
 import { hasHiddenLine, hasKeyMarks } from '../../core/secrets/ssh-key-lists.ts';
@@ -207,7 +208,7 @@ export function editableFiles({ files, workloads }: PlanSource, cwd: string): re
   const onDisk = all.flatMap(({ path, fullPath, text }) =>
     isObjectPath(path) || SHELL_PIPE.test(fullPath) ? [] : { path, fullPath, text },
   );
-  return [...new Map(onDisk.map((file) => [file.path, file])).values()];
+  return distinctBy(onDisk, ({ path }) => path);
 }
 
 function isInPackage(path: string): boolean {

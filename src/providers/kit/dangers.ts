@@ -1,5 +1,6 @@
 import type { Sides } from '../../core/changes/dangers.ts';
 import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { type FoundValue, isRelated, itemsAt, valueAt } from '../../core/value-paths.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
@@ -57,7 +58,7 @@ export function fieldDangers(rules: DangerRules, before: JsonObject, after: Json
         });
       });
   });
-  return [...new Map(found.map((danger) => [danger.text, danger])).values()];
+  return distinctBy(found, ({ text }) => text);
 }
 
 /** The changed fields without whose change there is no such danger. If several each suffice, those. */

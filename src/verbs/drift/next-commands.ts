@@ -1,6 +1,8 @@
 // The commands that undo and accept a report's changes. They do no more than the report lists.
+
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Advice, infra, PLAYBOOK, type Word } from '../../core/command-hints.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import {
   type AppliedDependency,
   countedOpenEdits,
@@ -92,7 +94,10 @@ export function nextCommands(listed: DriftReport, run: DriftRun) {
       pipelineVariables.map((one) => ({ ...one, urn })),
     ),
     recheck: commands.rechecking(),
-    dependencies: [...new Map(undoing.flatMap((one) => one.dependencies).map((one) => [one.urn, one])).values()],
+    dependencies: distinctBy(
+      undoing.flatMap((one) => one.dependencies),
+      ({ urn }) => urn,
+    ),
     notUndone: notUndone(listed, open, removals, commands),
     waiting: commands.waitingWork(),
   };

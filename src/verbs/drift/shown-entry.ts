@@ -7,6 +7,7 @@ import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { ofField } from '../../core/changes/field-dangers.ts';
 import type { Irreversible } from '../../core/changes/reverts.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { Author } from '../../core/documents/authors-and-unmanaged.ts';
 import type {
   DriftEntry,
@@ -161,7 +162,7 @@ const LEAF = record<Leaf>({
 /** All differences inside a sensitive field have its path, and count once. */
 const leaves: Show<readonly Leaf[]> = (all, hiding) => {
   const shown = list(LEAF)(all, hiding);
-  return hiding.sensitive.length === 0 ? shown : [...new Map(shown.map((leaf) => [leaf.path, leaf])).values()];
+  return hiding.sensitive.length === 0 ? shown : distinctBy(shown, ({ path }) => path);
 };
 
 const diff: Show<DriftEntry['diff']> = (all, hiding) =>

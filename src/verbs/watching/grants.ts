@@ -1,4 +1,5 @@
 // `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
+
 import {
   type Code,
   type Diagnostic,
@@ -8,6 +9,7 @@ import {
   diagnosticsOf,
   isError,
 } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { type DriftReport, type FoundGrants, grantGaps, unreadPolicies } from '../../core/documents/reports.ts';
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
@@ -81,7 +83,7 @@ export async function findGrants(shares: readonly Share[], query: RunQuery, sess
     sighted: found.flatMap(({ sighted = [], searched = [] }) => [...sighted, ...searched.map(({ name }) => name)]),
     unjudged: found.flatMap(({ unjudged = [] }) => unjudged),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
-    diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${detailText(one)}`, one])).values()],
+    diagnostics: distinctBy(diagnostics, (one) => `${one.severity} ${detailText(one)}`),
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
     unsearchedBuckets: found.flatMap(({ unsearchedBuckets = [] }) => unsearchedBuckets),
     agents: found.flatMap(({ agents = [] }) => agents),

@@ -1,5 +1,6 @@
 // `drift` and `orphans` check each stack of `--all` and `--stacks` by itself, and then join the reports.
 
+import { distinctBy } from '../../core/distinct.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
 import { type Gap, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
@@ -106,5 +107,5 @@ export function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
 }
 
 function distinct<T>(items: readonly T[], keyOf: (item: T) => string = (item) => JSON.stringify(item)): readonly T[] {
-  return [...new Map(items.map((item) => [keyOf(item), item])).values()];
+  return distinctBy(items, keyOf);
 }

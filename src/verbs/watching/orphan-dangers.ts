@@ -1,8 +1,10 @@
 // An unmanaged resource gets the dangers that a plan would give its create, with those of its grants.
+
 import { type Danger, dangersBetween, described, ranked } from '../../core/changes/dangers.ts';
 import { isDeletedMember } from '../../core/changes/deleted-members.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import { isDangerousGrant, type UncoveredGrant, type WithSpentIgnores } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
@@ -115,7 +117,7 @@ function dangerOfGrant(found: UncoveredGrant): OrphanDanger {
 }
 
 function distinct(dangers: readonly OrphanDanger[]): readonly OrphanDanger[] {
-  return [...Map.groupBy(ranked(dangers), ({ text }) => text).values()].flatMap((alike) => alike.slice(0, 1));
+  return distinctBy(ranked(dangers), ({ text }) => text, 'first');
 }
 
 export function dangerousFirst<Resource extends Judged>(resources: readonly Resource[]): readonly Resource[] {

@@ -23,7 +23,7 @@ export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
   const needs = ({ step }: StepEntry) =>
     step.depends_on.map((address) => byAddress.get(address)).filter((item) => item !== undefined);
   const loops = [...Map.groupBy(steps, loopKey).values()];
-  const loopOf = new Map<StepEntry, readonly StepEntry[]>();
+  const loopOf = new Map<StepEntry, StepEntry[]>();
   for (const loop of loops) for (const item of loop) loopOf.set(item, loop);
   const ordered = dependenciesFirst(loops, (loop) => loop.flatMap(needs).map((item) => loopOf.get(item) ?? loop));
   const groups: StepEntry[][] = [];

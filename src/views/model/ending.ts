@@ -1,6 +1,7 @@
 // Builds the ending of every report from data: the failures, the summary, its facts, the digest and the next steps, in that order.
 
 import { type Advice, type Hint, splitAtLines } from '../../core/command-hints.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import { type Gap, type GapReason, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
 import { escapeHint } from '../text.ts';
 import { failureWarnings, notCheckedWords } from './gap-words.ts';
@@ -117,7 +118,10 @@ function trimmed(prose: Hint): Advice {
 function nextLines(next: readonly NextStep[]): readonly Line[] {
   return [...Map.groupBy(next, ({ label }) => lineText(label))].flatMap(([text, steps]) => [
     steps[0]?.label ?? text,
-    ...distinct(steps.flatMap(({ lines = [] }) => lines)),
+    ...distinctBy(
+      steps.flatMap(({ lines = [] }) => lines),
+      lineText,
+    ),
   ]);
 }
 
@@ -125,8 +129,4 @@ function nextLines(next: readonly NextStep[]): readonly Line[] {
 function distinctFacts(facts: readonly Line[]): readonly Line[] {
   const texts = facts.map(lineText);
   return facts.filter((_, at) => texts[at]?.startsWith(' ') || texts.indexOf(texts[at] ?? '') === at);
-}
-
-function distinct(lines: readonly Line[]): readonly Line[] {
-  return [...new Map(lines.map((line) => [lineText(line), line])).values()];
 }

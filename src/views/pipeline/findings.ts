@@ -1,6 +1,7 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
+import { distinctBy } from '../../core/distinct.ts';
 import { diagnosticKey } from '../human/diagnostics.ts';
 import { withSharedDoubtsOnce } from '../human/group-by-cause.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
@@ -75,7 +76,7 @@ function failureFindings(view: View): readonly CiFinding[] {
 function oneDoubtPerPlace(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const keyOf = (one: Diagnostic) =>
     one.code === 'DOUBTFUL_VALUE' && one.source !== null ? diagnosticKey(one) + position(one.source) : one;
-  return [...Map.groupBy(diagnostics, keyOf).values()].flatMap((alike) => alike.slice(0, 1));
+  return distinctBy(diagnostics, keyOf, 'first');
 }
 
 /** The warnings that dangers quote, under their own codes. */

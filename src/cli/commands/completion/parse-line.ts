@@ -36,7 +36,7 @@ export function readLine(command: CommandSpec, words: readonly string[]): Line {
   // bash makes a word of each `=`.
   const typed = (parts.pop() ?? '').replace(/^=$/, '');
   const operands: string[] = [];
-  const given = new Map<string, readonly string[]>();
+  const given = new Map<string, string[]>();
   let flag: NamedFlag | null = null;
   for (const part of parts.filter((one) => one !== '=')) {
     if (flag !== null) {

@@ -2,6 +2,7 @@
 
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import {
   type ActionSchema,
@@ -114,7 +115,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
   const schemaOf = (key: string): JsonSchema => {
     const owners = resources.filter(({ writableKeys }) => writableKeys.includes(key));
     const schemas = owners.map((resource) => types.member(resource.at(key)));
-    const distinct = [...new Map(schemas.map((schema) => [JSON.stringify(schema), schema])).values()];
+    const distinct = distinctBy(schemas, (schema) => JSON.stringify(schema));
     const schema = distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
     return owners[0] === undefined ? schema : types.explained(schema, owners[0], key);
   };

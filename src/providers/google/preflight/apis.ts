@@ -1,4 +1,5 @@
 import { hintText, onRealCloud } from '../../../core/command-hints.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import { hostOfService, SHORT_NAMES } from '../../../core/steps/service-short-names.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { MissingApis, Outlook, PlannedStep } from '../../preflight.ts';
@@ -128,10 +129,10 @@ export class Apis {
       if (this.isNew(one.project)) return scope === undefined && this.#enables.has(one.project);
       return scope === 'everywhere' || wasRefused(one) || !trials.passed.has(one.api);
     };
-    const needed = distinct(steps.flatMap(inKnownProjects)).filter(isInDoubt);
+    const needed = distinctBy(steps.flatMap(inKnownProjects), keyOf).filter(isInDoubt);
     const areOff = await Promise.all(needed.map((one) => this.#isOff(one)));
     const listed = needed.filter((_, index) => areOff[index]);
-    const all = distinct([...refused, ...listed]);
+    const all = distinctBy([...refused, ...listed], keyOf);
     if (all.length === 0) return null;
     // Some APIs work in a project that has not enabled them. And one that the plan enables may bring others along.
     const isCertain = among(
@@ -177,10 +178,6 @@ export class Apis {
 const ADD_TO_SERVICES = "Add each to `services` in the step that enables the project's APIs.";
 
 const keyOf = ({ api, project }: ApiInProject) => `${project} ${api}`;
-
-function distinct(all: readonly ApiInProject[]): readonly ApiInProject[] {
-  return [...new Map(all.map((one) => [keyOf(one), one])).values()];
-}
 
 function among(all: readonly ApiInProject[]): (one: ApiInProject) => boolean {
   const keys = new Set(all.map(keyOf));

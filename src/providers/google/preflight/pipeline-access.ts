@@ -1,5 +1,6 @@
 // Decides which of the steps' needs a pipeline is granted, and where. docs/guides/pipeline-roles.md has the rules.
 
+import { distinctBy } from '../../../core/distinct.ts';
 import {
   type AccessStep,
   type DeriveAccess,
@@ -44,7 +45,7 @@ import { preflightRulesOf } from './service-rules.ts';
 
 const isBilling = (place: string) => place.startsWith('billingAccounts/');
 const collectionOf = (permission: string) => permission.replace(/\.\w+$/, '');
-const distinct = <T>(all: readonly T[]) => [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+const distinct = <T>(all: readonly T[]) => distinctBy(all, (one) => JSON.stringify(one));
 
 export const deriveAccess: DeriveAccess = (given, bootstrap) => {
   const all = given.flatMap(({ steps }) => steps.filter(hasKnownNeeds));

@@ -1,6 +1,7 @@
 import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
@@ -195,7 +196,7 @@ async function homePolicies(
   });
   const policies = resolved.flat().filter((one) => 'resource' in one);
   return {
-    policies: [...Map.groupBy(policies, ({ resource }) => resource).values()].flatMap((same) => same.slice(0, 1)),
+    policies: distinctBy(policies, ({ resource }) => resource, 'first'),
     diagnostics: resolved.flat().filter((one) => 'code' in one),
   };
 }

@@ -1,6 +1,8 @@
 // A version can't be edited, and a new one copies the entries of the current one. So an entry's value is also in
 // versions that other steps have added, and a step's own version also holds their entries.
+
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
 import type { Inspected, Parent, Words } from '../kind-types.ts';
 import type { Item, Removal } from '../live-resource.ts';
@@ -212,10 +214,8 @@ export function removalOf(own: Item, items: readonly Item[], parent: Parent): Re
  */
 function otherWriters(history: readonly Version[], step: unknown, keys: readonly string[], parent: Parent) {
   // The version of a deleted key stays active, so it does not show that its step still exists.
-  const newest = new Map(
-    history.filter(({ isActive, storesKey }) => isActive && !storesKey).map((version) => [version.step, version]),
-  );
-  return [...newest.values()]
+  const active = history.filter(({ isActive, storesKey }) => isActive && !storesKey);
+  return distinctBy(active, ({ step }) => step, 'last')
     .map((other) => ({ ...other, shared: other.written.filter((key) => keys.includes(key)) }))
     .filter((other) => other.step !== step && other.shared.length > 0)
     .map(({ id, shared }) =>

@@ -1,5 +1,6 @@
 import { finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import type { ExampleStep, Explanation } from '../../../core/documents/reports.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import { isJsonObject } from '../../../core/values/value.ts';
@@ -113,7 +114,12 @@ function inputKeysOf({ input, needs }: Field): string[] {
 function exampleFor(kind: string) {
   const steps = kind in examples() ? stepsFor(kind) : [];
   const own = steps.pop();
-  return own === undefined ? NO_EXAMPLE : exampleOf(own, [...new Map(steps.map((one) => [one.step, one])).values()]);
+  return own === undefined
+    ? NO_EXAMPLE
+    : exampleOf(
+        own,
+        distinctBy(steps, ({ step }) => step),
+      );
 }
 
 /** The kind's example, after the examples that it names and after its grant. A step may come twice. */

@@ -1,4 +1,5 @@
 import { detailText } from '../../../core/diagnostics.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import { once, sha256Hex } from '../../../core/values/value.ts';
@@ -139,8 +140,7 @@ async function childrenIn(reads: Reads, definition: ChildKind, place: Omit<Paren
   const children = owners.map(async ({ id, name, madeFor }) => {
     const parent = { ...place, id };
     // Items with one key are one resource.
-    const byKey = new Map((await reads.items(definition, parent)).map((item) => [item.key, item]));
-    return [...byKey.values()].map((item) => {
+    return distinctBy(await reads.items(definition, parent), ({ key }) => key).map((item) => {
       const isBuiltIn = item.isBuiltIn || (madeFor !== undefined && item.isUsualInBuiltInParent === true);
       return asLive(definition, { ...item, isBuiltIn }, { parent, name, folderId });
     });

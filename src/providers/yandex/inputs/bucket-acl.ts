@@ -8,6 +8,7 @@
 
 import * as z from 'zod/mini';
 import type { FieldGrant } from '../../../core/changes/field-dangers.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import type { ResourceTraits } from '../../../core/steps/action-spec.ts';
 import type { Access } from '../../../core/steps/member-access.ts';
 import {
@@ -115,7 +116,7 @@ export function ifGrantsStay(sent: Words): string {
 /** The live values of both inputs. */
 export function liveAcl(rows: readonly AclRow[]): { readonly acl: string; readonly grants: readonly JsonObject[] } {
   const entries = rows.map((row) => entryOf(row, rows));
-  const grants = sorted([...new Map(entries.map((entry) => [canonicalJson(entry), entry])).values()]);
+  const grants = sorted(distinctBy(entries, canonicalJson));
   return { acl: aclNameOf(grants), grants };
 }
 

@@ -1,7 +1,9 @@
 // The edit of `adopt --write`, for people and as JSON.
+
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { stacksText, yamlValue } from '../../../core/advised-edits.ts';
 import { dangerNames, ranked } from '../../../core/changes/dangers.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import type { EditedPassage, EditedValue, EditObstacle, PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
 import { isLongText } from '../../../core/text/inline-value.ts';
 import { withValue } from '../../../core/value-paths.ts';
@@ -118,7 +120,7 @@ function flowYaml(value: Json): string {
 
 /** Several values of a step may cause one danger. */
 function distinctDangerLines(values: readonly EditedValue[]): View['dangers'] {
-  return [...new Map(values.flatMap(dangerLines).map((line) => [`${line.name} ${line.text}`, line])).values()];
+  return distinctBy(values.flatMap(dangerLines), (line) => `${line.name} ${line.text}`);
 }
 
 function dangerLines({ address, source, dangers }: EditedValue): View['dangers'] {

@@ -1,5 +1,7 @@
 // The open edits in a drift report. Only those of its listed resources are told, so a known one is not told again.
+
 import { type Hint, hintText, sentence } from '../../../core/command-hints.ts';
+import { distinctBy } from '../../../core/distinct.ts';
 import type { DriftEntry, DriftReport } from '../../../core/documents/reports.ts';
 import { escapeHint } from '../../text.ts';
 import { hintSteps, type NextStep } from '../ending.ts';
@@ -27,7 +29,10 @@ export function openEditWords(
       ? [
           `No step declares it any more. Put its step back, or delete it with ${prunesByDefault ? 'an apply' : '--prune'}.`,
         ]
-      : [...new Map(warningsOf(item).flatMap(({ hint }) => (hint === null ? [] : [[hintText(hint), hint]]))).values()];
+      : distinctBy(
+          warningsOf(item).flatMap(({ hint }) => (hint === null ? [] : [hint])),
+          hintText,
+        );
   const hints = resources.flatMap((item) => hintsOf(item).map((hint) => sentence`${briefName(item, names)}: ${hint}`));
   const isAtEnd = hints.length <= MOST_HINTS;
   return {

@@ -1,3 +1,4 @@
+import { distinctBy } from '../../../../core/distinct.ts';
 import { elementAtStart } from '../../../../core/value-paths.ts';
 import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import {
@@ -53,7 +54,7 @@ export function keepsElements({ field, named }: FieldNode): boolean {
 /** The live elements of a list, split into those that the step manages and those that others have added. */
 export function splitShared(merger: Merger, node: FieldNode, declared: readonly Json[]) {
   const { field, named } = node;
-  const live = field.isIn('sets') ? distinct(listOf(node.live)) : listOf(node.live);
+  const live = field.isIn('sets') ? distinctBy(listOf(node.live), canonicalJson) : listOf(node.live);
   const former = formerOfIgnored(merger.input, node, declared);
   if (!isNamed(named, field, true) && former.length === 0) return splitByRules(merger, node, declared, live);
   const paired = [
@@ -311,8 +312,4 @@ function combinations(ours: readonly number[], theirs: readonly number[]): (read
 /** All copies of an element in a live set. */
 function copiesOf(element: Json, { field, live }: FieldNode): readonly Json[] {
   return field.isIn('sets') ? listOf(live).filter((other) => jsonEquals(other, element)) : [element];
-}
-
-function distinct(list: readonly Json[]): readonly Json[] {
-  return [...new Map(list.map((item) => [canonicalJson(item), item])).values()];
 }

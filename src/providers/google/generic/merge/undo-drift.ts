@@ -9,6 +9,7 @@ import {
   type Reversal,
   type Undo,
 } from '../../../../core/changes/reverts.ts';
+import { distinctBy } from '../../../../core/distinct.ts';
 import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts';
 import {
   eachLeaf,
@@ -83,7 +84,7 @@ class Undoing {
       .filter((one) => !isElement(one) && !this.#isFirstDefault(one))
       .map((one) => this.#value(one));
     // The members of an added object are cleared together.
-    const once = [...new Map(values.map((one) => [one.paths.join(), one])).values()];
+    const once = distinctBy(values, (one) => one.paths.join());
     // A switch inside a cleared object would bring that object back.
     const outermost = once.filter((one) => !once.some((other) => other !== one && covers(other, one)));
     return [...outermost, ...[...byList].map(([list, elements]) => this.#elements(list, elements))];

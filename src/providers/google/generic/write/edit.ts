@@ -1,3 +1,4 @@
+import { distinctBy } from '../../../../core/distinct.ts';
 import { type Keys, withValue } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
@@ -154,7 +155,7 @@ function scopeOf(resource: Resource, decided: Decided): Scope {
   const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];
   if (paths.length > 0)
     paths.push(...(resource.rules.update.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
-  const distinct = [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()];
+  const distinct = distinctBy(paths, (keys) => keys.join('.'));
   const redeploys = redeployed.length + restarted.length > 0;
   return { paths: distinct, changes, before: input.live, redeploys, newOptions };
 }

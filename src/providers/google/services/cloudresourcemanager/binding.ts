@@ -1,5 +1,6 @@
 import { isDeletedMember } from '../../../../core/changes/deleted-members.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { distinctBy } from '../../../../core/distinct.ts';
 import { byId } from '../../../../core/documents/inventory.ts';
 import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/action-spec.ts';
@@ -431,7 +432,7 @@ export function grantsIn(resource: string, answer: Answer<JsonObject>): readonly
     const detail = `The policy of ${resource} has a malformed binding, so nothing is listed.`;
     throw new ReadFailed(diagnostic('INVALID_RESPONSE', detail, { retryable: false }));
   });
-  return [...new Map(grants.map((grant) => [grantKey(grant), grant])).values()];
+  return distinctBy(grants, grantKey);
 }
 
 /** `stepOn` gives the part of a step that names the resource. */

@@ -1,5 +1,6 @@
 // Which of Google's resources a state owns. Only their names count, so a resource is owned even if its values can't be
 // converted.
+import { distinctBy } from '../../../../core/distinct.ts';
 import type { ForeignClaims } from '../../../../core/documents/inventory.ts';
 import type { Identified } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
@@ -63,7 +64,8 @@ export function claimOf(instance: Instance, all: readonly Instance[]): InstanceC
   const places = [...forms].flatMap((form) => placesOf(type, new Attributes(form)));
   const owned = places.flatMap((located) => identifiedAt(located, type, instance));
   const [first] = owned;
-  if (first !== undefined) return { owned: [...withoutRepeats(owned), ...innerOf(first, instance)], names: [] };
+  if (first !== undefined)
+    return { owned: [...distinctBy(owned, ({ urn }) => urn), ...innerOf(first, instance)], names: [] };
   if (PARTS.has(type) || INSTEAD.has(type) || joiningOf(instance) !== undefined) return { owned: [], names: [] };
   const ids = ['id', 'self_link', 'name'].map((key) => relativeName(textAt(instance.values, key)));
   return { owned: [], names: ids.filter((id) => INNER_NAME.test(id)), isUnidentified: true };
@@ -80,10 +82,6 @@ function identifiedAt({ api, collection, input }: Located, type: string, { value
   const version = TYPES.get(type)?.version;
   const lastDesired = { name, ...place, ...(version && { '@version': version }) };
   return { resourceType: api.name, urn: urnOf(api.name, name), lastDesired, resourceId: kept ?? name };
-}
-
-function withoutRepeats(owned: readonly Identified[]): readonly Identified[] {
-  return [...new Map(owned.map((one) => [one.urn, one])).values()];
 }
 
 /** The resources that Terraform writes as blocks of another one, such as a cluster's node pools. */
