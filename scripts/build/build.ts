@@ -1,10 +1,9 @@
-// Builds dist/ (or the folder of --out): a tiny CommonJS entry, chunks that are loaded when a command needs them, V8's code cache
-// for them, and the library's types.
+// Builds dist/ (or the folder of --out): a tiny CommonJS entry, chunks that are loaded when a command needs them, and the
+// library's types.
 
-import { execFile, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
@@ -64,10 +63,9 @@ const lazily = (modules: Readonly<Record<string, readonly string[]>>): Plugin =>
   },
 });
 
-/** Saves 3 ms and more: commander, the git index check and `main` import them at the top, and may never call them. */
+/** Saves 3 ms and more: commander and the git index check import it at the top, and may never call it. */
 const lazyInProgram = lazily({
   'node:child_process': ['spawn', 'spawnSync', 'execFile'],
-  'node:v8': ['setFlagsFromString'],
 });
 
 /** Saves 8 ms on each start of the fake `yc`. */
@@ -129,6 +127,12 @@ const mainIsBuilt: Plugin = {
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
 };
 
+/** An entry is loaded before the code cache. It borrows a few functions, and must not get all that their files import. */
+const onlyUsedModules: Plugin = {
+  name: 'only-used-modules',
+  options: (options) => ({ ...options, treeshake: { moduleSideEffects: false } }),
+};
+
 /** The exports of src/library/entry.ts. */
 const LIBRARY_VALUES = [
   'InfraError',
@@ -153,7 +157,6 @@ if (!(values['if-stale'] && isDistFresh(root))) {
   await Promise.all([promisify(execFile)(process.execPath, writeTypes), bundle()]);
   rmSync(dist, { recursive: true, force: true });
   renameSync(next, dist);
-  warmCodeCache();
 }
 
 /**
@@ -197,11 +200,14 @@ async function bundle(): Promise<void> {
   );
   for (const name of Object.keys(ON_DEMAND)) await write({ [name]: `\0whole:${name}` }, {}, [wholePackage]);
   // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
-  await write({ entry: 'src/cli/entry.ts' }, {}, [mainIsBuilt]);
+  await write({ entry: 'src/cli/entry.ts' }, { chunkFileNames: 'entry-[name].cjs' }, [mainIsBuilt, onlyUsedModules]);
   const twice = secondCopies(bundled);
   if (twice.length > 0) throw new Error(`The bundle holds these files twice:\n${twice.join('\n')}`);
   // A separate program, run by the fake `yc` executable.
-  await write({ 'fake-yc': 'src/cli/fake-yc-entry.ts' }, { chunkFileNames: 'fake-yc-[name].cjs' }, [lazyInFakeYc]);
+  await write({ 'fake-yc': 'src/cli/fake-yc-entry.ts' }, { chunkFileNames: 'fake-yc-[name].cjs' }, [
+    lazyInFakeYc,
+    onlyUsedModules,
+  ]);
   replacements.requireAll();
   for (const tables of ['api-tables', 'provider-facts', 'limits', 'defaults'])
     cpSync(join(root, 'src/providers/google/tables', tables), join(next, tables), { recursive: true });
@@ -248,29 +254,4 @@ async function write(input: Record<string, string>, output: OutputOptions, plugi
     requireLatin1(chunk);
     bundled.push(...chunk.moduleIds);
   }
-}
-
-/** The first command that loads a chunk decides which of its functions are cached. A failure only costs speed. */
-function warmCodeCache(): void {
-  const cwd = mkdtempSync(join(tmpdir(), 'infra-build-'));
-  // The builder's own log, configuration and cache stay out of reach.
-  const options = { cwd, env: { PATH: process.env.PATH, HOME: cwd }, encoding: 'utf8' } as const;
-  const infra = (...command: string[]) =>
-    spawnSync(process.execPath, [join(dist, 'entry.cjs'), ...command], options).stdout;
-  const playbook = join(root, 'scripts/build/warm-up.yaml');
-  const emulated = [playbook, '--emulator', '--set', 'action=apply'];
-  infra('plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/build/warm-up-policies'));
-  const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra('plan', ...emulated)) ?? [];
-  infra('apply', ...emulated, '--confirm', digest);
-  infra('drift', '--emulator');
-  infra('plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
-  infra('plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
-  infra('validate', playbook);
-  infra('history', '--emulator');
-  infra('explain', 'BUG');
-  const startYc = `require(process.argv[1]).main({ stateFile: 'yc.json' })`;
-  const listing = ['vpc', 'network', 'list', '--folder-id', 'warm-up', '--format', 'json'];
-  writeFileSync(join(cwd, 'yc.json'), JSON.stringify({ format: 1, folders: { 'warm-up': {} } }));
-  spawnSync(process.execPath, ['--eval', startYc, join(dist, 'fake-yc.cjs'), ...listing], options);
-  rmSync(cwd, { recursive: true, force: true });
 }

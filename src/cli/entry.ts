@@ -1,14 +1,16 @@
 // The entry point. Keep its imports few: loading modules takes most of a short command's time.
 import { writeSync } from 'node:fs';
-import { enableCompileCache } from 'node:module';
 import { VERSION } from '../library/version.ts';
 
 if (process.argv.length === 3 && process.argv[2] === '--version') {
   printVersion();
 } else {
-  // The cache sits beside the code, so the same permissions protect both.
-  enableCompileCache(`${__dirname}/cache`);
-  void import('./main.ts').then(({ main }) => main());
+  void start();
+}
+
+async function start(): Promise<void> {
+  (await import('./host/code-cache.ts')).useCodeCache(__dirname, process.argv[2]);
+  await (await import('./main.ts')).main();
 }
 
 function printVersion(): void {

@@ -26,7 +26,7 @@ export function stackInSource(stack: string, root?: string): string {
   const dist = dirname(fileURLToPath(import.meta.url));
   const maps = new Map<string, SourceMap>();
   return stack.replace(FRAME, (frame, name: string | undefined, named: string, line: string, column: string) => {
-    // Code from the build's cache names its file without a folder.
+    // The command line names its chunks without a folder, for the sake of its code cache.
     const file = resolve(dist, named);
     if (dirname(file) !== dist) return frame;
     try {

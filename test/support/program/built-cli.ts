@@ -31,6 +31,11 @@ export async function builtCli(): Promise<string> {
   return entry;
 }
 
+/** A filter for a copy of dist/. The cache is large, and other tests may be writing it. */
+export function isNoCodeCache(path: string): boolean {
+  return !path.endsWith(join('dist', 'cache'));
+}
+
 function build(folder: string): void {
   removeOldBuilds();
   // The other files that the package ships. They come first: other workers start as soon as the entry exists.
@@ -46,7 +51,7 @@ function build(folder: string): void {
 /** False if dist/ was replaced meanwhile. */
 function copyDist(folder: string): boolean {
   try {
-    cpSync(DIST, `${folder}.copy`, { recursive: true });
+    cpSync(DIST, `${folder}.copy`, { recursive: true, filter: isNoCodeCache });
     renameSync(`${folder}.copy`, folder);
     return true;
   } catch {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { builtCli } from './built-cli.ts';
+import { builtCli, isNoCodeCache } from './built-cli.ts';
 import { environment, ROOT } from './cli-process.ts';
 
 /** Runs `npm pack` in a copy of the built program and of the `further` paths. Returns the tarball's path in that copy. */
@@ -13,9 +13,9 @@ export async function npmPack(further: readonly string[] = []): Promise<string> 
   // `dist` is copied, so `prepare` need neither install nor build.
   writeFileSync(join(cwd, 'scripts/build/build.ts'), '');
   mkdirSync(join(cwd, 'node_modules/rolldown'), { recursive: true });
-  cpSync(dirname(await builtCli()), join(cwd, 'dist'), { recursive: true });
-  // As a build leaves it.
-  cpSync(join(cwd, 'bin/infra.js'), join(cwd, 'dist/cache/v26.15.1-x64-cf738c9d-0/c3976b29'));
+  cpSync(dirname(await builtCli()), join(cwd, 'dist'), { recursive: true, filter: isNoCodeCache });
+  // As a run leaves it.
+  cpSync(join(cwd, 'bin/infra.js'), join(cwd, 'dist/cache/plan/main.cjs.v8'));
   const env = environment(temporaryFolder(), {});
   // Even offline, npm asks the registry for a newer version of itself.
   const argv = ['pack', '--silent', '--offline', '--no-update-notifier'];

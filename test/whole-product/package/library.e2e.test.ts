@@ -39,7 +39,7 @@ it('has no dependencies to install, and packing leaves package.json as it was', 
 
 it('has no script that an install would run, and no cache that only fits the folder of its build', () => {
   expect.soft(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
-  expect(existsSync(join(installed, 'dist/cache/v26.15.1-x64-cf738c9d-0/c3976b29'))).toBe(false);
+  expect(existsSync(join(installed, 'dist/cache/plan/main.cjs.v8'))).toBe(false);
 });
 
 const MISTAKES = `

@@ -8,7 +8,7 @@ import { omit } from '../../../core/values/value.ts';
 
 /** npm packs these whatever `files` says. */
 const ALWAYS_PACKED = ['LICENSE', 'README.md'];
-/** Compiled code for one version of Node, which a run may add to. */
+/** Compiled code for one version of Node, which the runs write. */
 const CODE_CACHE = 'dist/cache';
 const BLOCK = 512;
 const LONGEST_NAME = 100;
