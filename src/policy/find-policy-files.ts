@@ -137,11 +137,7 @@ function smallText(regularFile: string): string | null {
     const bytes = SMALL_FILE();
     const length = readSync(descriptor, bytes);
     const isWhole = length < bytes.length && readSync(descriptor, bytes, length, 1, null) === 0;
-    if (!isWhole) return null;
-    const ascii = bytes.toString('latin1', 0, length);
-    if (!/[^\n -~]/.test(ascii)) return ascii;
-    const decoded = decodeText(bytes.subarray(0, length));
-    return decoded.kind === 'text' ? decoded.text : null;
+    return isWhole ? decodeText(bytes.subarray(0, length)) : null;
   } catch {
     return null;
   } finally {

@@ -155,12 +155,18 @@ test('only `infra schema` loads the schemas of the documents; other code imports
   expect(offending(breaks)).toEqual([]);
 });
 
-test('core and views do no I/O: they know only a hash, the line diff, IP addresses and the layout of a graph', () => {
+test('core and views do no I/O: they import only libraries that compute', () => {
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&
     !target.startsWith('src/') &&
     !(file.startsWith(SCHEMAS) && target === 'zod/mini') &&
-    !['node:crypto', 'diff/lib/diff/array.js', '@dagrejs/dagre', 'ipaddr.js'].includes(target);
+    ![
+      'node:crypto',
+      'diff/lib/diff/array.js',
+      '@dagrejs/dagre',
+      'ipaddr.js',
+      '@exodus/bytes/encoding-lite.js',
+    ].includes(target);
   expect(offending(breaks)).toEqual([]);
 });
 

@@ -147,7 +147,7 @@ export class RowReader {
  */
 export function isDocument({ handle, path, size }: LogFile, evenIfShort = false): boolean {
   const bytes = handle.read(0, Math.min(size, PEEK_BYTES));
-  if (encodingOf(bytes.subarray(0, 2)) !== 'utf-8')
+  if (encodingOf(bytes) !== 'utf-8')
     throw new UnreadableLog(path, null, 'it is UTF-16 text', 'convert it: iconv -f UTF-16 -t UTF-8');
   const lines = bytes.toString().trimStart().split('\n', 2);
   const [first = '', second] = lines.map((line) => line.trim());

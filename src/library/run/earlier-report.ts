@@ -24,7 +24,7 @@ import { addressMark, marksOfShownField, sightMark } from '../../core/news/how-f
 import { grantName, trackedInEntry } from '../../core/news/nightly-report.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { exceededLimit } from '../../core/text/json-limits.ts';
-import { decodeText } from '../../core/text/text-encoding.ts';
+import { decodeText, NOT_TEXT } from '../../core/text/text-encoding.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
 import { isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { type JsonObject, objectOf, orNull } from '../../core/values/value.ts';
@@ -102,13 +102,13 @@ export async function readKnown({ host, command, flags }: Call, file: string): P
   const bytes = await readBytes(resolve(host.cwd, file), name).catch((error: unknown) => {
     throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, hint })));
   });
-  const decoded = decodeText(bytes);
-  if (decoded.kind !== 'text') throw refusal(decoded.problem);
-  if (decoded.text.trim() === '') throw refusal('is empty');
-  const exceeded = exceededLimit(Buffer.from(decoded.text), LIMITS);
+  const text = decodeText(bytes);
+  if (text === null) throw refusal(NOT_TEXT);
+  if (text.trim() === '') throw refusal('is empty');
+  const exceeded = exceededLimit(Buffer.from(text), LIMITS);
   if (exceeded === 'levels') throw refusal(`is nested more than ${LIMITS.levels} levels deep`);
   if (exceeded === 'values') throw refusal(`has more than ${LIMITS.values / 1e6} million values`);
-  const document = parsed(decoded.text);
+  const document = parsed(text);
   const isOfCommand = document['command'] === command;
   const findings =
     isOfCommand && (command === 'drift' ? await driftFindings(document, flags.strict) : orphansFindings(document));

@@ -12,7 +12,7 @@ import {
   throwErrors,
 } from '../../core/diagnostics.ts';
 import { type Gap, judgedGap, namedGap } from '../../core/documents/unchecked-reasons.ts';
-import { decodeText } from '../../core/text/text-encoding.ts';
+import { decodeText, NOT_TEXT } from '../../core/text/text-encoding.ts';
 import { MAX_BYTES } from '../../playbook/files/read-bytes.ts';
 import type { Call } from '../run/call.ts';
 import { readTerraformState, type StateVersion, type TerraformState } from '../wiring/catalogues.ts';
@@ -216,10 +216,10 @@ function* contentsOf(files: readonly StateFile[]) {
 
 async function stateIn(bytes: Buffer, name: string): Promise<StateVersion> {
   try {
-    const decoded = decodeText(bytes);
-    if (decoded.kind !== 'text') throw failure('FILE_UNREADABLE', `${name} ${decoded.problem}.`);
-    if (decoded.text.trim() === '') throw failure('FILE_UNREADABLE', `${name} is empty.`);
-    return await readTerraformState(decoded.text, name);
+    const text = decodeText(bytes);
+    if (text === null) throw failure('FILE_UNREADABLE', `${name} ${NOT_TEXT}.`);
+    if (text.trim() === '') throw failure('FILE_UNREADABLE', `${name} is empty.`);
+    return await readTerraformState(text, name);
   } catch (error) {
     throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, hint: GIVE_A_STATE })));
   }

@@ -90,8 +90,7 @@ export function editedPassages(text: string, splices: readonly Splice[]): readon
 
 /** Keeps the file's encoding, byte order mark and line ends. Null if the bytes do not read as `text`. */
 export function splicedBytes(bytes: Buffer, text: string, splices: readonly Splice[]): Buffer | null {
-  const decoded = decodeText(bytes);
-  if (decoded.kind !== 'text' || decoded.text !== text) return null;
+  if (decodeText(bytes) !== text) return null;
   const encoding = encodingOf(bytes);
   const raw = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
   const markLength = raw.length - text.length;

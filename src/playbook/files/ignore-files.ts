@@ -1,7 +1,7 @@
 // Reads files such as .gitignore for a fileset. See docs/decisions/0023-ignore-files-by-ignore.md.
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import { decodeText } from '../../core/text/text-encoding.ts';
+import { searchableText } from '../../core/text/text-encoding.ts';
 import { realPathOf } from './allowed-paths.ts';
 import { isInside } from './globs.ts';
 import { readTextFile } from './playbook-files.ts';
@@ -61,8 +61,7 @@ export async function readIgnoreFile(written: string, place: FilesetFolder, warn
 /** The rules of a .gitignore that no playbook has named. Like git, it takes any bytes. Throws DiagnosticError. */
 export async function readGitRules(path: string) {
   const bytes = await readBytes(path, path);
-  const decoded = decodeText(bytes);
-  return (await noRules()).add(linesIn(bytes, decoded.kind === 'text' ? decoded.text : bytes.toString()));
+  return (await noRules()).add(linesIn(bytes, searchableText(bytes)));
 }
 
 async function noRules() {

@@ -2,7 +2,7 @@
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
-import { decodeText } from '../../core/text/text-encoding.ts';
+import { decodeText, NOT_TEXT } from '../../core/text/text-encoding.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { readYaml } from '../yaml/read.ts';
@@ -86,9 +86,9 @@ export async function readNonEmptyFile(path: string, shownAs: string): ReturnTyp
 /** Throws DiagnosticError, which calls the file `shownAs`. */
 export async function readTextFile(path: string, shownAs = path): Promise<{ bytes: Buffer; text: string }> {
   const bytes = await readBytes(path, shownAs);
-  const decoded = decodeText(bytes);
-  if (decoded.kind === 'text') return { bytes, text: decoded.text };
-  throw failure('FILE_UNREADABLE', `${shownAs} ${decoded.problem}.`, decoded.hint);
+  const text = decodeText(bytes);
+  if (text === null) throw failure('FILE_UNREADABLE', `${shownAs} ${NOT_TEXT}.`, 'save it as UTF-8');
+  return { bytes, text };
 }
 
 /** A playbook as a YAML tree. If `tree` is null, the findings say why. */

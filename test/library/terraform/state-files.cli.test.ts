@@ -70,7 +70,7 @@ describe('what is no state is an error beside a good one, and nothing is searche
     ['{"version":4,"resources":{"a":1}}', 'is a damaged state'],
     ['{"version":4,"resources":[{"type":"google_folder","instances":"x"}]}', 'is a damaged state'],
     ['{"format_version":"1.0","values":{"root_module":{"child_modules":[1]}}}', 'is a damaged state'],
-    ['PK\u0003\u0004\u0000\u0000\u0008', 'is binary'],
+    ['PK\u0003\u0004\u0000\u0000\u0008', 'is not UTF-8 text'],
   ])('%j %s', async (text, reason) => {
     const cloud = await shop();
     cloud.writeText('good.tfstate', having('a'));

@@ -28,12 +28,9 @@ describe('a file', () => {
     expect(result.bytes.length).toBe(9);
   });
 
-  it.each([
-    ['carriage returns alone', Buffer.from('a: 1\rb: 2\r')],
-    ['UTF-16 without a byte order mark', Buffer.from('a: 1\nb: 2\n', 'utf16le')],
-  ])('of ASCII bytes is still converted from %s', async (name, bytes) => {
-    await writeFile(join(folder, name), bytes);
-    expect((await readTextFile(join(folder, name))).text).toBe('a: 1\nb: 2\n');
+  it('may end its lines with carriage returns alone', async () => {
+    await writeFile(join(folder, 'mac.yaml'), 'a: 1\rb: 2\r');
+    expect((await readTextFile(join(folder, 'mac.yaml'))).text).toBe('a: 1\nb: 2\n');
   });
 
   it('is read from UTF-16, as PowerShell writes it', async () => {
@@ -54,7 +51,7 @@ describe('a file', () => {
     expect(await reason('dir')).toContain('is a folder');
     expect(await reason('loop')).toContain('loop of symbolic links');
     expect(await reason('empty')).toContain('is empty');
-    expect(await reason('binary')).toContain('is binary');
+    expect(await reason('binary')).toContain('is not UTF-8 text');
     expect(await reason('latin')).toContain('is not UTF-8');
     expect(await reason('large')).toContain('larger than 64 MiB');
     expect(await reason('n'.repeat(5000))).toContain('name that is too long');

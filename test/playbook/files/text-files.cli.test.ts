@@ -37,7 +37,7 @@ it.each([
 });
 
 it.each([
-  ['start.sh', 'not UTF-8 text (line 1)'],
+  ['start.sh', 'not UTF-8 text'],
   ['absent.sh', 'does not exist'],
   ['../start.sh', 'leads outside'],
   ['*.sh', 'is a pattern'],

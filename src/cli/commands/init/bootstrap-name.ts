@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../../core/diagnostics.ts';
-import { decodeText } from '../../../core/text/text-encoding.ts';
+import { searchableText } from '../../../core/text/text-encoding.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 
 export const USUAL_BOOTSTRAP = 'bootstrap';
@@ -11,12 +11,9 @@ const NAMES = [USUAL_BOOTSTRAP, 'infra-bootstrap'];
 /** The name of the identity pool or federation, which each bootstrap of `init` has. */
 const MARK = 'infra-{{ workload.repository_id }}';
 
-/** A file of the repository, to search in; null if it can't be read. An unknown encoding still shows its ASCII. */
-export async function existingText(cwd: string, path: string): Promise<string | null> {
-  const bytes = await readFile(join(cwd, path)).catch(() => null);
-  if (bytes === null) return null;
-  const decoded = decodeText(bytes);
-  return decoded.kind === 'text' ? decoded.text : bytes.toString();
+/** A file of the repository, to search in; null if it can't be read. */
+export function existingText(cwd: string, path: string): Promise<string | null> {
+  return readFile(join(cwd, path)).then(searchableText, () => null);
 }
 
 /** The name of the bootstrap that `init` has written to this folder, if any. */

@@ -129,8 +129,8 @@ async function readSmallFile(file: string): Promise<{ readonly text: string } | 
     try {
       const stats = await handle.stat();
       if (!stats.isFile() || stats.size > MAX_BYTES) return null;
-      const decoded = decodeText(await handle.readFile());
-      return decoded.kind === 'text' ? decoded : null;
+      const text = decodeText(await handle.readFile());
+      return text === null ? null : { text };
     } finally {
       await handle.close();
     }
