@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { redactRow } from '../../core/secrets/redaction.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import type { Json } from '../../core/values/value.ts';
@@ -12,22 +11,15 @@ export interface LosslessObject {
 
 // A quick test for integers that may exceed 2^53. A false match only costs time, and our own ids never match.
 const LONG_INTEGER = /(?:^|[:[,\s])-?(?:9\d{15}|\d{17})/;
-const SHORTEST = 16;
 const INTEGER = /^(-?\d+)(?:\.0+)?$/;
-/** Numbers as JSON has them. */
-const NUMBERS = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
-/** Prefixes an integer that is quoted for parsing. It is random, so that a log can't forge it. */
-const MARK = `integer ${randomBytes(16).toString('hex')} `;
-const BACKSLASH = 0x5c;
 
 /** An escaped surrogate, which may be unpaired. */
 const SURROGATE = /\\u[dD][89a-fA-F]/;
 
 /** Parses JSON with integers beyond 2^53 as bigint. Unpaired surrogates, which break URLs, become U+FFFD. */
 export function parseLossless(text: string): LosslessJson {
-  const marked = LONG_INTEGER.test(text) ? markLongIntegers(text) : null;
-  const value: LosslessJson = JSON.parse(marked ?? text, SURROGATE.test(text) ? wellFormed : undefined);
-  return marked === null ? value : restore(value);
+  // A reviver makes JSON.parse several times slower, and few rows need it.
+  return JSON.parse(text, LONG_INTEGER.test(text) || SURROGATE.test(text) ? revive : undefined);
 }
 
 /** Undefined for a string that is not JSON. */
@@ -39,52 +31,11 @@ export function tryParse(text: string): LosslessJson | undefined {
   }
 }
 
-function wellFormed(_key: string, value: LosslessJson): LosslessJson {
-  if (typeof value === 'string') return Buffer.from(value).toString();
-  if (!isLosslessObject(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [Buffer.from(key).toString(), item]));
-}
-
-/** Quotes and marks every integer beyond 2^53, in linear time. Null if there is none. */
-function markLongIntegers(text: string): string | null {
-  let marked = '';
-  let copied = 0;
-  for (let start = 0; start < text.length;) {
-    const quote = text.indexOf('"', start);
-    const end = quote === -1 ? text.length : quote;
-    const numbers = end - start < SHORTEST ? [] : text.slice(start, end).matchAll(NUMBERS);
-    for (const { index, 0: token } of numbers) {
-      if (!INTEGER.test(token) || Number.isSafeInteger(Number(token))) continue;
-      marked += `${text.slice(copied, start + index)}"${MARK}${token}"`;
-      copied = start + index + token.length;
-    }
-    start = quote === -1 ? end : endOfString(text, quote);
-  }
-  return copied === 0 ? null : marked + text.slice(copied);
-}
-
-/** The index after the closing quote, or the text's length. */
-function endOfString(text: string, quote: number): number {
-  for (let at = text.indexOf('"', quote + 1); at !== -1; at = text.indexOf('"', at + 1)) {
-    let escapes = at;
-    while (text.charCodeAt(escapes - 1) === BACKSLASH) escapes -= 1;
-    if ((at - escapes) % 2 === 0) return at + 1;
-  }
-  return text.length;
-}
-
-/** Turns marked strings back into integers. Objects are changed in place. */
-function restore(value: LosslessJson): LosslessJson {
-  if (typeof value === 'string') return value.startsWith(MARK) ? integerOf(value.slice(MARK.length)) : value;
-  if (Array.isArray(value)) return value.map(restore);
-  if (!isLosslessObject(value)) return value;
-  const members: Record<string, LosslessJson> = value;
-  for (const key of Object.keys(members)) {
-    if (key.startsWith(MARK)) throw new SyntaxError('an integer is no key');
-    // Safe for `__proto__` too, because JSON.parse made it an own property.
-    members[key] = restore(members[key] ?? null);
-  }
-  return members;
+function revive(_key: string, value: LosslessJson, context?: { readonly source?: string }): LosslessJson {
+  if (typeof value === 'number') return Number.isSafeInteger(value) ? value : (integerOf(context?.source) ?? value);
+  if (typeof value === 'string') return value.toWellFormed();
+  if (!isLosslessObject(value) || Object.keys(value).every((key) => key.isWellFormed())) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key.toWellFormed(), item]));
 }
 
 /** An integer as exports write it: a number, or digits in a string, with or without `.0`. Null for anything else. */
@@ -113,11 +64,7 @@ export function isLosslessObject(value: LosslessJson | undefined): value is Loss
 
 /** The value as JSON text, every integer digit by digit. */
 export function losslessText(value: LosslessJson): string {
-  if (typeof value === 'bigint') return value.toString();
-  if (Array.isArray(value)) return `[${value.map((item: LosslessJson) => losslessText(item)).join(',')}]`;
-  if (!isLosslessObject(value)) return JSON.stringify(value);
-  const members = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}:${losslessText(item)}`);
-  return `{${members.join(',')}}`;
+  return JSON.stringify(value, (_key, item) => (typeof item === 'bigint' ? JSON.rawJSON(String(item)) : item));
 }
 
 /** Plain JSON. A number that a double can't hold becomes decimal text. */

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { isUnsafe } from '../text.ts';
 
@@ -36,24 +35,12 @@ function exactJson(value: object | Json, indent: number): string {
   } catch {
     // The value holds a bigint.
   }
-  return `${withLongIntegers(value, indent)}\n`;
+  return `${JSON.stringify(value, withLongIntegers, indent)}\n`;
 }
 
 /** A replacer makes JSON.stringify three times slower. */
-function withLongIntegers(value: object | Json, indent: number): string {
-  // Random, so that no string in a log can imitate it.
-  const mark = `integer ${randomBytes(16).toString('hex')} `;
-  let isMarked = false;
-  const text = JSON.stringify(
-    value,
-    function (this: unknown, key, item: unknown) {
-      if (typeof item !== 'bigint' && !isLongId(this, key, item)) return item;
-      isMarked = true;
-      return `${mark}${String(item)}`;
-    },
-    indent,
-  );
-  return isMarked ? text.replace(new RegExp(`"${mark}(-?\\d+)"`, 'g'), '$1') : text;
+function withLongIntegers(this: unknown, key: string, item: unknown): unknown {
+  return typeof item === 'bigint' || isLongId(this, key, item) ? JSON.rawJSON(String(item)) : item;
 }
 
 /** An object without a URN is another tool's row, so its strings stay strings. */
