@@ -1,3 +1,4 @@
+import { millisecondsIn } from '../core/text/durations.ts';
 // Reads the values of flags and options.
 
 /** Its message says how to write the value. The caller names the flag or the option. */
@@ -37,13 +38,12 @@ export function serviceAccounts(value: string): string {
   throw new InvalidFlagValue('Expected the e-mail addresses of service accounts, separated by commas.');
 }
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const DURATION = /^\d{1,9}(\.\d{1,3})?(ms|s|m|h|d)?$/;
 const LONGEST_MS = 365 * 86_400_000;
 
 /** Milliseconds of `250ms`, `30s`, `5m`, `1h`, `7d` or a bare number of seconds. */
 export function parseDuration(text: string): number {
-  const [, amount, unit = 's'] = /^(\d{1,9}(?:\.\d{1,3})?)(ms|s|m|h|d)?$/.exec(text.trim()) ?? [];
-  const milliseconds = Math.round(Number(amount) * (UNITS[unit] ?? 1000));
-  if (amount !== undefined && milliseconds <= LONGEST_MS) return milliseconds;
+  const milliseconds = millisecondsIn(text);
+  if (DURATION.test(text.trim()) && milliseconds <= LONGEST_MS) return milliseconds;
   throw new InvalidFlagValue('Write a duration such as 30s, 5m or 1h.');
 }

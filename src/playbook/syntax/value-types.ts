@@ -1,7 +1,9 @@
 // The types of the values in `keys.ts`, after their templates are rendered.
+
 import * as z from 'zod/mini';
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import { inAnyCase } from '../../core/text/characters.ts';
+import { millisecondsIn } from '../../core/text/durations.ts';
 import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
 import { valueType } from '../yaml/key-table.ts';
 import { isOneLine } from './scalars.ts';
@@ -100,16 +102,10 @@ export const DRY_RUN = valueType('a boolean or one of true, false, 1, 0, yes, no
 );
 
 const DURATION_FORM = /^\s*(\d{1,9}(?:\.\d{1,3})?)\s*(?:(ms|s|m|h)\s*)?$/;
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 const DAY_MS = 24 * 3_600_000;
 
-function millisecondsOf(duration: string): number {
-  const [, amount, unit = 's'] = DURATION_FORM.exec(duration) ?? [];
-  return Math.round(Number(amount) * (UNIT_MS[unit] ?? 0));
-}
-
 export const DURATION = valueType('a duration up to a day: seconds, or 500ms, 30s, 5m, 1h', () =>
-  z.pipe(scalar(z.regex(DURATION_FORM)), z.transform(millisecondsOf).check(z.gt(0), z.lte(DAY_MS))),
+  z.pipe(scalar(z.regex(DURATION_FORM)), z.transform(millisecondsIn).check(z.gt(0), z.lte(DAY_MS))),
 );
 
 export const POLL = valueType('a mapping', () =>

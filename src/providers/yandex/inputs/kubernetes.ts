@@ -1,6 +1,7 @@
 // The policies of Kubernetes clusters and node groups. Each is compared whole: a member that is left out has its default.
 
 import * as z from 'zod/mini';
+import { secondsIn } from '../../../core/text/durations.ts';
 import { type JsonObject, mapAt, objectOf, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import {
   accepted,
@@ -31,7 +32,7 @@ import {
 import { clockField, clockRow, clockText } from './times.ts';
 
 const DAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
-const DURATION = /^(?=.)(?:(\d{1,2})h)?(?:(\d{1,4})m)?(?:0s)?$/;
+const DURATION = /^(?=.)(\d{1,2}h)?(\d{1,4}m)?(0s)?$/;
 
 /** NaN for anything but a version. */
 export function minorOf(version: Value): number {
@@ -40,8 +41,7 @@ export function minorOf(version: Value): number {
 
 /** The minutes in a duration; NaN for any other string. */
 function minutesIn(duration: string): number {
-  const match = DURATION.exec(duration);
-  return match === null ? Number.NaN : Number(match[1] ?? 0) * 60 + Number(match[2] ?? 0);
+  return DURATION.test(duration) ? secondsIn(duration) / 60 : Number.NaN;
 }
 
 function durationText(minutes: number): string {

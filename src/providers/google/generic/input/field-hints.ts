@@ -1,5 +1,7 @@
 // Says from the API tables where a refused key belongs, and which form its value has. No hint quotes a string.
+
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
+import { secondsIn } from '../../../../core/text/durations.ts';
 import { isMap, isUnknown, type Value } from '../../../../core/values/value.ts';
 import { optionsOf } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
@@ -102,9 +104,6 @@ export function pairHint(key: string, field: Field): string | null {
   return `write each entry as a pair: ${field.path.replace(/.*\./, '')}: { items: [{ key: ${key}, value: ... }] }`;
 }
 
-const SECONDS: Readonly<Record<string, number>> = { '': 1, m: 60, h: 3600, d: 86_400 };
-
 export function durationHint(text: string): string | null {
-  const [, count, unit = ''] = /^(\d{1,9})([mhd]?)$/.exec(text) ?? [];
-  return count === undefined ? null : `write ${Number(count) * (SECONDS[unit] ?? 1)}s`;
+  return /^\d{1,9}[mhd]?$/.test(text) ? `write ${secondsIn(text)}s` : null;
 }

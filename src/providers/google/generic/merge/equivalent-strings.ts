@@ -1,5 +1,6 @@
 import { isCutIntoStrings } from '../../../../core/changes/cut-strings.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
+import { secondsIn } from '../../../../core/text/durations.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json, objectOf, orNull } from '../../../../core/values/value.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
@@ -23,7 +24,7 @@ const FORMS = {
   ipAddress: ({ sent, answered }) => isSameAddress(sent, answered),
   port: alike((text) => text.replace(/^(\d+)-\1$/, '$1'), /^[\d-]+$/),
   quantity: ({ sent, answered }) => sameQuantity(sent, answered, {}, {}),
-  duration: alike(secondsOf, /^([\d.]+(ms|[dhms]))+$/),
+  duration: alike(secondsIn, /^([\d.]+(ms|[dhms]))+$/),
   time: alike(Date.parse, /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)$/),
   timeZone: alike(() => 'UTC', /^(Etc\/)?(UTC|GMT)$/),
   schedule: alike((text) => text.replace(/\bmins?\b|\bminute\b/, 'minutes'), /^every /),
@@ -163,14 +164,6 @@ function plainBlock(text: string): string {
   // The address is read without its length, because its host bits count.
   const host = parseCidr(`${address}/${address.includes(':') ? 128 : 32}`);
   return host === null ? text : `${host.bits} ${host.first}/${length ?? host.bits}`;
-}
-
-const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 };
-
-/** Converts a duration such as `1h30m` to seconds. */
-function secondsOf(text: string): number {
-  const parts = [...text.matchAll(/([\d.]+)(\D+)/g)];
-  return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (SECONDS[unit] ?? 0), 0);
 }
 
 function isSameDocument({ sent, answered }: Pair): boolean {
