@@ -1,5 +1,6 @@
 // The shape of a file in kinds/, and the functions with which it reads a state's attributes.
 
+import { secondsIn } from '../../../core/text/durations.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { Counterpart } from '../../kit/terraform/explain-types.ts';
@@ -73,12 +74,9 @@ export function optionalBlock(blocks: Json | undefined): JsonObject | null {
   return objectsIn([blocks ?? null].flat())[0] ?? null;
 }
 
-const UNIT_SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60 };
-
 /** Converts `8760h0m0s`, `90s` or `90` to seconds. */
 export function inSeconds(duration: Json | undefined): string | null {
-  const parts = [...String(duration ?? '').matchAll(/([\d.]+)([hms]?)/g)];
-  const total = parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_SECONDS[unit] ?? 1), 0);
+  const total = secondsIn(String(duration ?? ''));
   return total === 0 ? null : `${total}s`;
 }
 
