@@ -67,6 +67,7 @@ const UNRECORDED_LOOKS: Readonly<Record<string, readonly [calls: number, why: st
   'src/library/terraform/state-files.ts': [4, "Terraform's states"],
   'src/library/wiring/field-descriptions.ts': [1, 'a cache, for explain'],
   'src/library/wiring/logs.ts': [1, 'the log'],
+  'src/library/wiring/yandex-executable.ts': [3, 'the program yc'],
   'src/library/workspace/configuration.ts': [4, 'the file of --rules-from, and a link in a listed folder'],
   'src/library/workspace/unplanned-files.ts': [2, 'it only adds a notice to a comment'],
   'src/library/workspace/unused-configs.ts': [7, 'it only warns'],
@@ -83,7 +84,6 @@ const UNRECORDED_LOOKS: Readonly<Record<string, readonly [calls: number, why: st
   'src/providers/google/tables/provider-facts.ts': [1, "infra's own files"],
   'src/providers/google/tables/tables.ts': [1, "infra's own files"],
   'src/providers/yandex/local-files.ts': [2, 'the file is then read, or the load fails'],
-  'src/providers/yandex/yc/executable.ts': [7, 'the program yc'],
 };
 
 /** No code of these layers runs while a stack's files are loaded. */

@@ -50,6 +50,7 @@ const COMPOSITION = [
   'src/library/wiring/logs.ts',
   'src/library/wiring/shared-log.ts',
   'src/library/wiring/state-bucket.ts',
+  'src/library/wiring/yandex-executable.ts',
   'src/library/wiring/yandex.ts',
 ];
 

@@ -1,8 +1,10 @@
 // Asks git about a repository that anybody may have written.
+
 import { execFile } from 'node:child_process';
-import { constants, existsSync } from 'node:fs';
-import { access, realpath } from 'node:fs/promises';
-import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { existsSync } from 'node:fs';
+import { realpath } from 'node:fs/promises';
+import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { executablesAmong, placesOnPath } from './executables.ts';
 
 export const GIT_TIMEOUT_MS = 10_000;
 const MOST_OUTPUT_BYTES = 64 * 1024 * 1024;
@@ -58,14 +60,7 @@ export function repositoryOf(start: string): string | null {
 /** Finds git on PATH, skipping any executable inside the repository. */
 async function findGit(repository: string): Promise<string | null> {
   const root = await realpath(repository);
-  for (const folder of (process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute)) {
-    const found = await realpath(join(folder, 'git')).catch(() => null);
-    if (found === null || found.startsWith(`${root}${sep}`)) continue;
-    const runs = await access(found, constants.X_OK).then(
-      () => true,
-      () => false,
-    );
-    if (runs) return found;
-  }
+  const places = placesOnPath('git', process.env['PATH']).filter(isAbsolute);
+  for await (const { real } of executablesAmong(places)) if (!real.startsWith(`${root}${sep}`)) return real;
   return null;
 }

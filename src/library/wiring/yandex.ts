@@ -130,7 +130,7 @@ function yandexCloud(context: CloudContext): OpenedCloud {
 }
 
 async function findYc({ call, workspace, playbooks }: CloudContext): Promise<ResolvedExecutable> {
-  const { resolveExecutable } = await import('../../providers/yandex/yc/executable.ts');
+  const { resolveExecutable } = await import('./yandex-executable.ts');
   const { cwd, env } = call.host;
   // Anyone may have put a `yc` beside a playbook or its infra.yaml.
   const files = playbooks.flatMap(({ fullSource, config }) => [

@@ -1,6 +1,4 @@
-import { constants, existsSync } from 'node:fs';
-import { access, realpath, stat } from 'node:fs/promises';
-import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { delimiter, isAbsolute } from 'node:path';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import { lazily } from '../../../core/values/value.ts';
@@ -13,97 +11,11 @@ import { CLOUD_KIND } from '../cloud-kind.ts';
 import { beforeFlags } from './errors.ts';
 import { GETTABLE_KINDS, readsOfOther } from './undeclarable-kinds.ts';
 
-export interface ExecutableRequest {
-  /** `--yc` or INFRA_YC; null searches PATH. */
-  readonly given: string | null;
-  readonly path: string | undefined;
-  readonly cwd: string;
-  /** Folders that others may have filled, such as the playbook's. The current folder always counts. */
-  readonly untrusted: readonly string[];
-}
-
 export type Unusable = Extract<OpenedProvider, { kind: 'unusable' }>;
 export type ResolvedExecutable = { readonly kind: 'found'; readonly path: string } | Unusable;
 
 export function unusable(code: Code, detail: string, hint: string | null = null): Unusable {
   return { kind: 'unusable', why: diagnostic(code, detail, { hint, retryable: false }) };
-}
-
-/** Where Yandex's installer puts it. */
-const BELOW_HOME = join(sep, 'yandex-cloud', 'bin', 'yc');
-const OTHERS_WRITE = 0o002;
-const STICKY = 0o1000;
-
-/** Finds the real path of `yc`. An untrusted one is refused, not skipped, because a shell would run it too. */
-export async function resolveExecutable(request: ExecutableRequest): Promise<ResolvedExecutable> {
-  const { given } = request;
-  const found = await firstExecutable(request);
-  if (found === null) {
-    const detail =
-      given === null ? 'There is no yc in PATH.' : `There is no executable file at ${JSON.stringify(given)}.`;
-    const hint = 'Install the Yandex Cloud CLI, or name it with --yc PATH (INFRA_YC).';
-    return { ...unusable('UNAVAILABLE', detail, hint), isStated: given !== null };
-  }
-  const inside = await insideUntrusted(request, found.path, found.real);
-  const why = inside ?? (await writableByOthers(found.real));
-  if (why === null) return { kind: 'found', path: found.real };
-  const detail = `The yc at ${JSON.stringify(found.path)} is not run: ${why}.`;
-  const nameAnother = 'name another one with --yc PATH (INFRA_YC).';
-  if (inside === null || !found.real.endsWith(BELOW_HOME))
-    return unusable('UNSAFE_PATH', detail, `Install yc elsewhere, or ${nameAnother}`);
-  // An entry of a drift report has no hint, so the remedy is in the detail.
-  const remedy = 'Start infra in another folder, and keep your playbooks there.';
-  return unusable('UNSAFE_PATH', `${remedy} ${detail}`, `If you did not install this yc, ${nameAnother}`);
-}
-
-async function firstExecutable({ given, path: folders = '', cwd }: ExecutableRequest) {
-  // An empty or relative entry means the current folder, where a match is refused later.
-  const inPath = folders.split(delimiter).map((folder) => resolve(cwd, folder, 'yc'));
-  for (const path of given === null ? inPath : [resolve(cwd, given)]) {
-    try {
-      await access(path, constants.X_OK);
-      if ((await stat(path)).isFile()) return { path, real: await realpath(path) };
-    } catch {
-      // The file is missing or not executable.
-    }
-  }
-  return null;
-}
-
-async function insideUntrusted(request: ExecutableRequest, found: string, real: string): Promise<string | null> {
-  for (const folder of [request.cwd, ...request.untrusted]) {
-    const own = await realpath(folder).catch(() => folder);
-    const repository = repositoryOf(own);
-    for (const path of [found, real]) {
-      if (isInside(path, own) || isInside(path, folder)) return `it is inside ${folder}`;
-      if (repository !== null && isInside(path, repository)) return `it is inside the repository ${repository}`;
-    }
-  }
-  return null;
-}
-
-function repositoryOf(folder: string): string | null {
-  for (let current = folder; ; current = dirname(current)) {
-    if (existsSync(join(current, '.git'))) return current;
-    if (current === dirname(current)) return null;
-  }
-}
-
-/** The root folder never counts: it would contain every path. */
-function isInside(path: string, folder: string): boolean {
-  if (folder === dirname(folder)) return false;
-  return path === folder || path.startsWith(`${folder}${sep}`);
-}
-
-/** Says why any user could have planted or replaced the file, or null. */
-async function writableByOthers(real: string): Promise<string | null> {
-  if (((await stat(real)).mode & OTHERS_WRITE) !== 0) return 'anyone may write to it';
-  for (let folder = dirname(real), isNearest = true; ; folder = dirname(folder), isNearest = false) {
-    const { mode } = await stat(folder);
-    // In a sticky folder others can add files, but not replace them.
-    if ((mode & OTHERS_WRITE) !== 0 && (isNearest || (mode & STICKY) === 0)) return `anyone may write to ${folder}`;
-    if (folder === dirname(folder)) return null;
-  }
 }
 
 const USER_VARIABLES = ['HOME', 'USER', 'LOGNAME', 'LANG', 'LC_ALL', 'TZ', 'TMPDIR', 'XDG_CONFIG_HOME'];

@@ -2,12 +2,12 @@ import { chmod, mkdir, mkdtemp, realpath, rm, symlink, writeFile } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { detailText } from '../../../../src/core/diagnostics.ts';
-import type { Program } from '../../../../src/providers/command-runner.ts';
-import { ConcurrencyLimit } from '../../../../src/providers/kit/concurrency-limit.ts';
-import { openYandex } from '../../../../src/providers/yandex/open-provider.ts';
-import { type ExecutableRequest, resolveExecutable } from '../../../../src/providers/yandex/yc/executable.ts';
-import { FOLDER } from '../support/steps.ts';
+import { detailText } from '../../../src/core/diagnostics.ts';
+import { type ExecutableRequest, resolveExecutable } from '../../../src/library/wiring/yandex-executable.ts';
+import type { Program } from '../../../src/providers/command-runner.ts';
+import { ConcurrencyLimit } from '../../../src/providers/kit/concurrency-limit.ts';
+import { openYandex } from '../../../src/providers/yandex/open-provider.ts';
+import { FOLDER } from '../../providers/yandex/support/steps.ts';
 
 /** Creates the folders bin (trusted), work (the working directory) and playbooks. */
 async function places() {
