@@ -1,13 +1,13 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { BigIntStats, Stats } from 'node:fs';
-import { lstat, mkdir, realpath, rename, unlink, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { LogState } from '../event-log.ts';
 import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from '../fold/checkpoint.ts';
 import { type Checkpoint, type FoldOptions, foldFile } from '../fold/fold-log.ts';
 import { eachChunk, type LogFile } from '../rows/lines.ts';
-import { openForReading } from './safe-file.ts';
+import { openForReading, writeAtomically } from './safe-file.ts';
 
 const MIN_BYTES = 8 << 20;
 const WHOLE_BYTES = 64 << 20;
@@ -83,21 +83,13 @@ async function matches(header: Header, log: CachedLog): Promise<boolean> {
   return header.whole === null || header.whole === (await hashOfRange(log, 0, offset));
 }
 
-/** Replaces the checkpoint atomically. */
 async function saveCheckpoint(log: CachedLog, { model, marks, ...rest }: Checkpoint): Promise<void> {
   const { cache, size, stats } = log;
   await mkdir(cache.folder, { recursive: true, mode: 0o700 });
   const path = await checkpointPath(log);
   const whole = rest.sealed && size > (cache.wholeBytes ?? WHOLE_BYTES) ? null : await hashOfRange(log, 0, size);
   const header: Header = { ...(await bindingOf(log, size)), changed: String(stats.ctimeNs), whole, ...rest };
-  const lines = withChecksum([JSON.stringify(header)], encodeResources({ model, marks }));
-  const draft = `${path}.${randomBytes(8).toString('hex')}.new`;
-  try {
-    await writeFile(draft, lines, { flag: 'wx', mode: 0o600 });
-    await rename(draft, path);
-  } catch {
-    await unlink(draft);
-  }
+  writeAtomically(path, withChecksum([JSON.stringify(header)], encodeResources({ model, marks })));
 }
 
 /** One file for each log and target. Throws unless the folder is private. */

@@ -1,4 +1,15 @@
-import { closeSync, constants, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import {
+  closeSync,
+  constants,
+  fchmodSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { OpenFile } from '../open-file.ts';
@@ -46,6 +57,28 @@ export function writeNewFile(path: string, content: Uint8Array | Iterable<string
   } finally {
     closeSync(descriptor);
   }
+}
+
+/** Renames a finished draft over the path, so that nobody reads half a file. A failure leaves no draft. */
+export function writeAtomically(path: string, pieces: Iterable<string | Uint8Array>, mode?: number): void {
+  const draft = draftBeside(path);
+  const descriptor = openSync(draft, constants.O_WRONLY | NEW, 0o600);
+  try {
+    try {
+      for (const piece of pieces) writeFileSync(descriptor, piece);
+      if (mode !== undefined) fchmodSync(descriptor, mode);
+    } finally {
+      closeSync(descriptor);
+    }
+    renameSync(draft, path);
+  } catch (error) {
+    rmSync(draft, { force: true });
+    throw error;
+  }
+}
+
+export function draftBeside(path: string): string {
+  return `${path}.${randomUUID()}.tmp`;
 }
 
 /** Creates a folder (0700) if it is missing. */

@@ -1,7 +1,7 @@
-import { randomUUID } from 'node:crypto';
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { objectOf, sha256Hex } from '../../core/values/value.ts';
+import { writeAtomically } from '../file/safe-file.ts';
 import { tryParse } from '../rows/lossless-json.ts';
 import type { ObjectStore } from '../stores/object-store.ts';
 import type { Head } from './replica.ts';
@@ -20,11 +20,9 @@ export async function readSeenHead(path: string): Promise<SeenHead | null> {
 
 export async function rememberHead(path: string, { segment, checksum }: SeenHead): Promise<void> {
   if (segment <= ((await readSeenHead(path))?.segment ?? 0)) return;
-  const draft = `${path}.${randomUUID()}.new`;
   try {
     await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-    await writeFile(draft, JSON.stringify({ segment, checksum }), { flag: 'wx', mode: 0o600 });
-    await rename(draft, path);
+    writeAtomically(path, [JSON.stringify({ segment, checksum })]);
   } catch {
     // A machine without a writable cache works like a fresh one.
   }

@@ -1,8 +1,9 @@
 // Files that a flag asks for.
-import { randomUUID } from 'node:crypto';
-import { access, chmod, constants, lstat, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+
+import { access, constants, lstat, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { type DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
+import { draftBeside, writeAtomically } from '../../eventlog/file/safe-file.ts';
 
 /** Fails before the run, so that its result is not lost. `given` is the flag with its value. */
 export async function checkWritable(path: string, given: string): Promise<void> {
@@ -19,7 +20,7 @@ export async function checkWritable(path: string, given: string): Promise<void> 
 export async function checkReplaceable(path: string, given: string): Promise<void> {
   await checkWritable(path, given);
   try {
-    const temporary = temporaryBeside(await realpath(path));
+    const temporary = draftBeside(await realpath(path));
     await writeFile(temporary, '', { flag: 'wx', mode: 0o600 });
     await rm(temporary);
   } catch (error) {
@@ -30,10 +31,6 @@ export async function checkReplaceable(path: string, given: string): Promise<voi
 export async function isSameFile(cwd: string, one: string, other: string): Promise<boolean> {
   const real = (file: string) => realpath(resolve(cwd, file)).catch(() => resolve(cwd, file));
   return (await real(one)) === (await real(other));
-}
-
-function temporaryBeside(path: string): string {
-  return `${path}.${randomUUID()}.tmp`;
 }
 
 const CREATE_ONLY = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW;
@@ -54,17 +51,10 @@ export async function writeNew(cwd: string, file: string, flag: string, text: st
   }
 }
 
-/** Renames a finished copy over the file, so that a full disk never leaves half a playbook. A symlink stays one. */
+/** A full disk never leaves half a playbook. The file keeps its mode, and a symlink stays one. */
 export async function replaceFile(given: string, content: string | Buffer): Promise<void> {
   const path = await realpath(given);
-  const temporary = temporaryBeside(path);
-  try {
-    await writeFile(temporary, content, { flag: 'wx', mode: 0o600 });
-    await chmod(temporary, (await stat(path)).mode);
-    await rename(temporary, path);
-  } finally {
-    await rm(temporary, { force: true });
-  }
+  writeAtomically(path, [content], (await stat(path)).mode);
 }
 
 function alreadyExists(file: string, flag: string): DiagnosticError {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Plan, summarize } from '../../../src/core/documents/plan.ts';
@@ -76,6 +76,12 @@ describe('a stored plan', () => {
   it('that cannot be written gives a workaround', async () => {
     writeFileSync(folder, 'a file in the way');
     expect(() => savePlan(folder, stored, FOLDERS)).toThrow('LOG_WRITE');
+  });
+
+  it('leaves no draft if it cannot take its place', () => {
+    mkdirSync(join(folder, `${digest}.json`), { recursive: true });
+    expect(() => savePlan(folder, stored, FOLDERS)).toThrow('LOG_WRITE');
+    expect(readdirSync(folder)).toEqual([`${digest}.json`]);
   });
 
   it.each<[string, (text: string) => string]>([
