@@ -4,13 +4,13 @@ import { detailTexts, type EntryDetail } from '../model/details.ts';
 import { isInCells, listed, tableOf } from '../model/folds.ts';
 import type { StepEntry } from '../model/view.ts';
 import { kindOf, plural } from '../model/words.ts';
-import { columnWidth, displayWidth, escapeText, hanging, pad, position, wrap } from '../text.ts';
+import { columnWidth, displayWidth, escapeText, hanging, pad, position, visibleWidth, wrap } from '../text.ts';
 import { contentLines, contentsByContainer } from './container-contents.ts';
 import { detailKey, detailLines } from './details.ts';
 import { diagnosticKey, stepDiagnostics } from './diagnostics.ts';
 import { groupSteps, listedSteps, ownDiagnostics, type StepGroup } from './step-groups.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { sentenceLines, visibleWidth } from './wrap-lines.ts';
+import { sentenceLines } from './wrap-lines.ts';
 
 /** A longer address does not widen the column. */
 const ADDRESS_COLUMN = 48;

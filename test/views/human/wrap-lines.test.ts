@@ -7,12 +7,12 @@ import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { renderDiagnostics } from '../../../src/views/human/diagnostics.ts';
 import { renderText } from '../../../src/views/human/render.ts';
 import { paint } from '../../../src/views/human/style.ts';
-import { fitted, foldCommand, visibleWidth } from '../../../src/views/human/wrap-lines.ts';
+import { fitted, foldCommand } from '../../../src/views/human/wrap-lines.ts';
 import { stepDangerLines } from '../../../src/views/model/dangers.ts';
 import { doctorView } from '../../../src/views/model/verbs/doctor.ts';
 import { entry, list, view } from '../../../src/views/model/view.ts';
 import { shellCommand } from '../../../src/views/shell.ts';
-import { escapeText, hanging } from '../../../src/views/text.ts';
+import { escapeText, hanging, visibleWidth } from '../../../src/views/text.ts';
 import { planStep } from '../support/plans.ts';
 
 const window = (width: number) => ({ width, color: true, hasWindow: true });
