@@ -166,6 +166,7 @@ test('core and views do no I/O: they import only libraries that compute', () => 
       'diff/lib/diff/array.js',
       '@dagrejs/dagre',
       'ipaddr.js',
+      'get-east-asian-width',
       '@exodus/bytes/encoding-lite.js',
     ].includes(target);
   expect(offending(breaks)).toEqual([]);

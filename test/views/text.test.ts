@@ -52,6 +52,7 @@ describe('width', () => {
     ['e\u0301', 1],
     ['é', 1],
     ['🚀', 2],
+    ['✅', 2],
     ['→', 1],
   ])('%j takes %i columns', (text, width) => {
     expect(displayWidth(text)).toBe(width);
