@@ -91,7 +91,6 @@ function requireLatin1({ fileName, code }: OutputChunk): void {
  * own, which the first use of an export loads. A package's entries share their modules, so they share that file.
  */
 const ON_DEMAND: Readonly<Record<string, readonly string[]>> = {
-  yaml: ['yaml', 'yaml/util'],
   re2js: ['re2js'],
   cel: ['@bufbuild/cel', '@bufbuild/cel/ext'],
 };

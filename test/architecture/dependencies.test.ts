@@ -16,8 +16,8 @@ const manifest = readJson('package.json');
 const locked = Object.entries<Locked>(readJson('package-lock.json').packages);
 
 const PERMISSIVE = /^(MIT|Apache-2\.0|ISC|BlueOak-1\.0\.0|BSD-[23]-Clause|0BSD)$/;
-/** Only tests load Vite's CSS compiler and axe (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */
-const NEVER_BUNDLED = /\/(lightningcss|axe-core$|argparse$)/;
+/** Only tests load Vite's CSS compiler and axe (MPL-2.0). */
+const NEVER_BUNDLED = /\/(lightningcss|axe-core$)/;
 
 test('the dependencies are the packages that the source imports', () => {
   const imported = sourceFiles()

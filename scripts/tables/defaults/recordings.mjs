@@ -1,7 +1,7 @@
 // Reads recorded traffic: each create with the first read after it, and the resources of real projects.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { load } from 'js-yaml';
+import { parse } from 'yaml';
 import { jsonIn, namesIn } from '../inputs.mjs';
 
 const CHECKOUT = 'a checkout of GoogleCloudPlatform/k8s-config-connector';
@@ -46,7 +46,7 @@ function objectIn(text = '') {
 }
 
 function inCassette(text) {
-  return (load(text).interactions ?? []).map(({ request, response }) => ({
+  return (parse(text).interactions ?? []).map(({ request, response }) => ({
     method: request.method,
     url: request.url,
     body: objectIn(request.body),

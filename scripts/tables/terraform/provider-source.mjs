@@ -1,7 +1,7 @@
 // Reads from a checkout of GoogleCloudPlatform/magic-modules what the provider's schema does not say about an attribute.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadAll } from 'js-yaml';
+import { parseAllDocuments } from 'yaml';
 import { namesIn } from '../inputs.mjs';
 
 export const folded = (word) => word.replaceAll('_', '').toLowerCase();
@@ -17,7 +17,9 @@ const QUOTED_VALUE = /^ *\w+:\s+(?:'(?:[^']|'')*'|"(?:[^"\\]|\\[\s\S])*")$/gm;
 function readYaml(...path) {
   const text = read(...path).replace(NO_YAML, '');
   const indented = text.replace(QUOTED_VALUE, (member) => member.replaceAll('\n', `\n${/^ */.exec(member)[0]} `));
-  return loadAll(indented, { json: true })[0];
+  const [first] = parseAllDocuments(indented, { uniqueKeys: false });
+  if (first?.errors.length > 0) throw first.errors[0];
+  return first?.toJS();
 }
 
 /**

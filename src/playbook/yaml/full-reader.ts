@@ -15,14 +15,7 @@ import {
 import { isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import type { Decimal } from '../../core/values/decimal.ts';
 import type { Findings } from './diagnostic-collector.ts';
-import {
-  isRefusedKey,
-  isValueAsComment,
-  MAX_DEPTH,
-  numberOrText,
-  refuseKey,
-  refuseRepeatedKey,
-} from './reader-rules.ts';
+import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './reader-rules.ts';
 import {
   type Entry,
   type Origin,
@@ -268,6 +261,14 @@ export class FullReader {
     this.#reportedLimits.add(detail);
     return this.#findings.add('YAML_LIMIT', detail, place);
   }
+}
+
+/** Where a value should start: one word that YAML takes for a comment, such as `#ff0000`. */
+const VALUE_AS_COMMENT = /#[^\s#]\S*(?=[ \t]*(?:\r?\n|$)|[ \t]+#)/y;
+
+function isValueAsComment(text: string, offset: number): boolean {
+  VALUE_AS_COMMENT.lastIndex = offset;
+  return VALUE_AS_COMMENT.test(text);
 }
 
 function hasPlainValue(pair: Pair | undefined): pair is Pair & { readonly value: Scalar } {

@@ -1,5 +1,4 @@
 import { Findings } from './diagnostic-collector.ts';
-import { readOrdinary } from './fast-reader.ts';
 import { FullReader } from './full-reader.ts';
 import { readLargeJson } from './large-json.ts';
 import { warnOfInterpolation, warnOfLookAlikes } from './look-alikes.ts';
@@ -29,14 +28,14 @@ export function readDocuments(text: string, file: string, findings: Findings): r
 }
 
 function splitDocuments(text: string, origin: Origin, findings: Findings): readonly TreeNode[] {
-  const read = pieceReader(origin, findings);
+  const reader = new FullReader(origin, findings);
   let offset = 0;
   // At the start of a line, the marker ends a document even inside a string.
   return text.split(/^---(?=\s|$)/m).flatMap((piece) => {
     const start = offset;
     offset += piece.length + '---'.length;
     const isEmpty = piece.split('\n').every((line) => /^\s*(#|$)/.test(line));
-    return isEmpty ? [] : (read(piece, start) ?? []);
+    return isEmpty ? [] : (reader.read(piece, start) ?? []);
   });
 }
 
@@ -72,18 +71,13 @@ function openText(text: string, file: string, findings: Findings): Origin {
 function readDocument(text: string, origin: Origin, findings: Findings): TreeNode | null {
   if (text.length >= SLICED_FROM_LENGTH) {
     const ofSlices = new Findings();
-    const read = pieceReader(origin, ofSlices);
-    const tree = readInSlices(text, ({ start, end }) => read(text.slice(start, end), start));
+    const reader = new FullReader(origin, ofSlices);
+    const tree = readInSlices(text, ({ start, end }) => reader.read(text.slice(start, end), start));
     if (tree !== null) return tree;
     if (ofSlices.failed && text.length > TOO_LONG_FOR_WHOLE) {
       for (const item of ofSlices.list()) findings.push(item);
       return null;
     }
   }
-  return pieceReader(origin, findings)(text, 0);
-}
-
-function pieceReader(origin: Origin, findings: Findings) {
-  const full = new FullReader(origin, findings);
-  return (piece: string, offset: number) => readOrdinary(piece, { origin, offset }) ?? full.read(piece, offset);
+  return new FullReader(origin, findings).read(text, 0);
 }

@@ -1,17 +1,9 @@
-// The rules that all readers of this folder share.
+// The rules that the readers of YAML and of large JSON share.
 import { Decimal } from '../../core/values/decimal.ts';
 import type { Findings } from './diagnostic-collector.ts';
 import type { SourceLocation } from './tree.ts';
 
 export const MAX_DEPTH = 64;
-
-/** Where a value should start: one word that YAML takes for a comment, such as `#ff0000`. */
-const VALUE_AS_COMMENT = /#[^\s#]\S*(?=[ \t]*(?:\r?\n|$)|[ \t]+#)/y;
-
-export function isValueAsComment(text: string, offset: number): boolean {
-  VALUE_AS_COMMENT.lastIndex = offset;
-  return VALUE_AS_COMMENT.test(text);
-}
 
 /** Assigning `__proto__` would set an object's prototype. */
 export function isRefusedKey(key: string): boolean {

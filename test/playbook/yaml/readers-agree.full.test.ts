@@ -2,9 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { stringify } from 'yaml';
 import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
-import { readOrdinary } from '../../../src/playbook/yaml/fast-reader.ts';
 import { FullReader } from '../../../src/playbook/yaml/full-reader.ts';
 import { readLargeJson } from '../../../src/playbook/yaml/large-json.ts';
 import { Origin, type TreeNode } from '../../../src/playbook/yaml/tree.ts';
@@ -14,31 +12,25 @@ const ROOT = join(import.meta.dirname, '../../..');
 const RUNS = { seed: 21, numRuns: casesOf(1000) };
 
 /** Keeps the order of keys, which `toEqual` ignores in a Map. */
-function outline(node: TreeNode | null, withSizes: boolean): unknown {
+function outline(node: TreeNode | null): unknown {
   if (node === null) return null;
-  const own = [node.kind, node.offset, ...(withSizes ? [node.size, node.depth] : [])];
+  const own = [node.kind, node.offset];
   if (node.kind === 'scalar') return [...own, node.value];
-  if (node.kind === 'list') return [...own, node.items.map((item) => outline(item, withSizes))];
-  return [...own, [...node.entries.values()].map(({ key, offset, value }) => [key, offset, outline(value, withSizes)])];
+  if (node.kind === 'list') return [...own, node.items.map((item) => outline(item))];
+  return [...own, [...node.entries.values()].map(({ key, offset, value }) => [key, offset, outline(value)])];
 }
 
-function expectAsFullReader(text: string, tree: TreeNode | null, findings: Findings, withSizes: boolean): void {
+function expectAsFullReader(text: string, tree: TreeNode | null, findings: Findings): void {
   const expected = new Findings();
   const full = new FullReader(new Origin('f', text), expected).read(text, 0);
-  expect([findings.list(), outline(tree, withSizes)]).toEqual([expected.list(), outline(full, withSizes)]);
+  expect([findings.list(), outline(tree)]).toEqual([expected.list(), outline(full)]);
 }
 
 /** False if the reader leaves the text to the full one. */
-function checkOrdinary(text: string): boolean {
-  const tree = readOrdinary(text, { origin: new Origin('f', text), offset: 0 });
-  if (tree !== null) expectAsFullReader(text, tree, new Findings(), true);
-  return tree !== null;
-}
-
 function checkJson(text: string): boolean {
   const findings = new Findings();
   const tree = readLargeJson(text, new Origin('f', text), findings);
-  if (tree !== undefined) expectAsFullReader(text, tree, findings, false);
+  if (tree !== undefined) expectAsFullReader(text, tree, findings);
   return tree !== undefined;
 }
 
@@ -88,29 +80,6 @@ const MARKS = [
 ];
 const piece = fc.constantFrom(...WORDS, ...MARKS);
 const phrase = fc.array(piece, { maxLength: 5 }).map((pieces) => pieces.join(''));
-
-const { collection } = fc.letrec((tie) => ({
-  value: fc.oneof({ maxDepth: 4 }, phrase, fc.constantFrom(null, true, 1, 'word', 'two\nlines\n'), tie('collection')),
-  collection: fc.oneof(
-    fc.array(tie('value'), { maxLength: 3 }),
-    fc.dictionary(fc.constantFrom('a', 'b', 'c d', '1', '2', 'true', 'x:y'), tie('value'), { maxKeys: 3 }),
-  ),
-}));
-
-const style = fc.record({
-  collectionStyle: fc.constantFrom('any', 'flow'),
-  defaultKeyType: fc.constantFrom('PLAIN', 'QUOTE_DOUBLE'),
-  defaultStringType: fc.constantFrom('PLAIN', 'QUOTE_DOUBLE', 'QUOTE_SINGLE', 'BLOCK_FOLDED', 'BLOCK_LITERAL'),
-  indent: fc.constantFrom(1, 2, 4),
-  indentSeq: fc.boolean(),
-  lineWidth: fc.constantFrom(10, 80),
-  minContentWidth: fc.constant(0),
-  nullStr: fc.constantFrom('', 'null'),
-});
-
-const written = fc
-  .tuple(collection, style, fc.constantFrom('\n', '\r\n'))
-  .map(([value, options, lineEnd]) => stringify(value, options).replaceAll('\n', lineEnd));
 
 function withTypos(texts: fc.Arbitrary<string>): fc.Arbitrary<string> {
   const typo = fc.record({ at: fc.nat(), cut: fc.nat(2), put: fc.oneof(piece, fc.constant('')) });
@@ -162,22 +131,6 @@ function filesOf(ending: RegExp): readonly string[] {
     .map((path) => readFileSync(path, 'utf8'));
 }
 
-describe('the reader of ordinary YAML gives the tree of the full reader, or none', () => {
-  it('for values in every style', () => holdsFor(written, checkOrdinary, 0.6));
-  it('for the same with typing errors', () => holdsFor(withTypos(written), checkOrdinary, 0.1));
-  it('for JSON', () => holdsFor(withTypos(json), checkOrdinary, 0.02));
-
-  it('for the fixtures and the shipped modules', () => {
-    const texts = filesOf(/\.ya?ml$/);
-    expect(texts.filter(checkOrdinary).length / texts.length).toBeGreaterThan(0.9);
-  });
-
-  it('for a key that is too long', () => {
-    expect(checkOrdinary(`${'k'.repeat(1000)}: 1`)).toBe(true);
-    expect(checkOrdinary(`${'k'.repeat(1025)}: 1`)).toBe(false);
-  });
-});
-
 describe('the reader of large JSON gives the tree and the errors of the full reader', () => {
   it('for any JSON', () => holdsFor(padded(json), checkJson, 0.8));
   it('for the same with typing errors', () => holdsFor(withTypos(json), checkJson, 0.02));
@@ -191,16 +144,4 @@ describe('the reader of large JSON gives the tree and the errors of the full rea
     const nested = (depth: number) => `${'['.repeat(depth)}1${']'.repeat(depth)}`;
     expect([64, 65, 100_000].map((depth) => checkJson(nested(depth)))).toEqual([true, false, false]);
   });
-});
-
-it('reads a wrapped text as the full reader does', async () => {
-  const wrapped = fc.constantFrom(
-    'a:\n  Some words\n  and more.\n  - x\nb: 1\n',
-    'a:\r\n  One line\r\nb:\r\n  null\r\n',
-    'a:\n  - b:\n      Some words,\n      "more" [and] more\n    c:\n     True\n',
-    'a:\n  "!b # c: \\"d\\""\ne:\n  \'it\'\'s\'\n',
-    'a: {b:\n  Some words\n  , c: d}\n',
-  );
-  expect(checkOrdinary('a:\n  Some words\n  and more.\nb: 1\n')).toBe(true);
-  await holdsFor(withTypos(wrapped), checkOrdinary, 0.05);
 });

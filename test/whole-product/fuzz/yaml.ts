@@ -2,7 +2,6 @@ import { deepStrictEqual, equal, ok } from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { formatPlaybook } from '../../../src/playbook/syntax/format.ts';
 import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
-import { readOrdinary } from '../../../src/playbook/yaml/fast-reader.ts';
 import { FullReader } from '../../../src/playbook/yaml/full-reader.ts';
 import { readLargeJson } from '../../../src/playbook/yaml/large-json.ts';
 import { readInSlices } from '../../../src/playbook/yaml/sliced-reader.ts';
@@ -39,7 +38,7 @@ export function tryYaml(seed: number): void {
   }
 }
 
-/** Holds the quick readers, and reading in slices, to the full reader: values, offsets and errors. */
+/** Holds the reader of large JSON, and reading in slices, to the full reader: values, offsets and errors. */
 export function compareReaders(text: string): void {
   const origin = new Origin('f', text);
   const findings = new Findings();
@@ -50,18 +49,12 @@ export function compareReaders(text: string): void {
     'An error must have a place.',
   );
 
-  const ordinary = readOrdinary(text, { origin, offset: 0 });
-  if (ordinary !== null) deepStrictEqual(outline(ordinary), outline(full));
-
   const ofJson = new Findings();
   const json = readLargeJson(text, origin, ofJson);
   if (json !== undefined) deepStrictEqual([outline(json), ofJson.list()], [outline(full), findings.list()]);
 
   const reader = new FullReader(origin, new Findings());
-  const sliced = readInSlices(text, ({ start, end }) => {
-    const piece = text.slice(start, end);
-    return readOrdinary(piece, { origin, offset: start }) ?? reader.read(piece, start);
-  });
+  const sliced = readInSlices(text, ({ start, end }) => reader.read(text.slice(start, end), start));
   // The list of a sliced workflow has the offset of its key's colon.
   if (sliced !== null) deepStrictEqual(outline(sliced, false), outline(full, false));
 }

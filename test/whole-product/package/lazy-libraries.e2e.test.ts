@@ -42,7 +42,7 @@ test('an apply loads only the libraries that its log and its formats need', asyn
   expect(await applyWith({ INFRA_EVENTLOG: postgres })).toEqual([6, 'pg']);
 });
 
-test('an offline plan loads two chunks, its checks and pricing but no table of prices, and the full YAML reader only for a rare form', async () => {
+test('an offline plan loads two chunks, its checks and pricing but no table of prices', async () => {
   const chunksFor = async (projectId: string) => {
     const cwd = temporaryFolder();
     const input = `{ project_id: ${projectId}, service_name: dns.googleapis.com }`;
@@ -57,7 +57,6 @@ test('an offline plan loads two chunks, its checks and pricing but no table of p
       .filter((name) => !/^(list|loopback-only|infra|entry|rolldown)/.test(name));
   };
   expect(await chunksFor('acme-web')).toEqual(['main', 'workflow', 'name-checks', 'new-values', 'prices']);
-  expect(await chunksFor('&id acme-web')).toEqual(['main', 'workflow', 'yaml', 'name-checks', 'new-values', 'prices']);
   expect(await chunksFor(`"{{ 'acme_web' | replace('_', '-') }}"`)).not.toContain('re2js');
   expect(await chunksFor(`"{{ 'acme_web' | regex_replace('_', '-') }}"`)).toContain('re2js');
 });
