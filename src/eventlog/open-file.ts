@@ -67,4 +67,8 @@ export class OpenFile {
     this.#descriptor = CLOSED;
     if (descriptor !== CLOSED) closeSync(descriptor);
   }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }

@@ -84,6 +84,10 @@ export class HttpClient {
     await Promise.all(agents.map((agent) => agent.destroy()));
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   /**
    * Loads undici only here: commands that send nothing don't pay for it. Its index takes 20 ms more than the agent
    * alone, and installs a global dispatcher, which the `fetch` of a program that imports infra would then use.

@@ -125,16 +125,12 @@ async function runOnForge(request: JobRequest, verb: string, run: JobKind['run']
       advice`elsewhere, run ${finished(`infra ${verb}`)}`,
     );
 
-  const http = new HttpClient({}, readProxy(env));
-  try {
-    const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
-    const job = { ...request, forge };
-    const code = await run(job);
-    if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
-    return code;
-  } finally {
-    await http.close();
-  }
+  await using http = new HttpClient({}, readProxy(env));
+  const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
+  const job = { ...request, forge };
+  const code = await run(job);
+  if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
+  return code;
 }
 
 /** The plan job and the apply job must get the same name, in whatever order they list their stacks. */

@@ -31,7 +31,8 @@ export async function appendRows(
   requests: readonly AppendRequest[],
   { now, lastWritten, catchUp }: Appender,
 ): Promise<{ readonly written: readonly (readonly LogRow[])[]; readonly size: number }> {
-  const { handle, created } = openForAppending(path);
+  const { file, created } = openForAppending(path);
+  using handle = file;
   try {
     if (created) await syncFolder(dirname(path));
     const { size } = handle.stat();
@@ -58,8 +59,6 @@ export async function appendRows(
   } catch (error) {
     if (error instanceof DiagnosticError) throw error;
     throw failure('LOG_WRITE', `${path} can't be written: ${reason(error)}.`);
-  } finally {
-    handle.close();
   }
 }
 
@@ -98,7 +97,8 @@ async function truncate(handle: OpenFile, size: number): Promise<void> {
 
 /** Appends whole lines as they are, to a log of `size` bytes. The caller holds the append lock. */
 export async function appendBytes(path: string, size: number, chunks: AsyncIterable<Buffer>): Promise<void> {
-  const { handle, created } = openForAppending(path);
+  const { file, created } = openForAppending(path);
+  using handle = file;
   try {
     if (created) await syncFolder(dirname(path));
     if (handle.stat().size !== size) throw hasOtherRows(path);
@@ -106,7 +106,5 @@ export async function appendBytes(path: string, size: number, chunks: AsyncItera
   } catch (error) {
     if (error instanceof DiagnosticError) throw error;
     throw failure('LOG_WRITE', `${path} can't be written: ${reason(error)}.`);
-  } finally {
-    handle.close();
   }
 }

@@ -139,15 +139,11 @@ function* linesOf(bytes: Buffer): Generator<string> {
 }
 
 function readPrivateFile(path: string, cache: CheckpointCache): Buffer | null {
-  const handle = openForReading(path);
+  using handle = openForReading(path);
   if (handle === null) return null;
-  try {
-    const stats = handle.stat();
-    const isTrusted = isPrivate(stats, cache) && stats.nlink === 1 && stats.size <= MAX_BYTES;
-    return isTrusted ? handle.read(0, stats.size) : null;
-  } finally {
-    handle.close();
-  }
+  const stats = handle.stat();
+  const isTrusted = isPrivate(stats, cache) && stats.nlink === 1 && stats.size <= MAX_BYTES;
+  return isTrusted ? handle.read(0, stats.size) : null;
 }
 
 /** Owned by the user, and closed to everyone else. */

@@ -152,19 +152,15 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
 
   async withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
     const { infraFolder } = this.options;
-    const handle = openForReading(this.#path);
+    using handle = openForReading(this.#path);
     if (handle === null) {
       if (infraFolder !== null) refuseLink(infraFolder);
       return missing;
     }
-    try {
-      if (infraFolder !== null) await checkInfraFolder(infraFolder);
-      const stats = handle.stat();
-      refuseOthers(stats, this.#path);
-      return await body({ handle, size: stats.size, path: this.#path });
-    } finally {
-      handle.close();
-    }
+    if (infraFolder !== null) await checkInfraFolder(infraFolder);
+    const stats = handle.stat();
+    refuseOthers(stats, this.#path);
+    return await body({ handle, size: stats.size, path: this.#path });
   }
 
   protected override async fold(file: LogFile, options: FoldOptions): Promise<LogState> {
@@ -175,7 +171,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
 /** Opens the folded file again and scans its bytes for the digest, so that the fold need not remember any row. */
 async function factsUnder(digest: string, folded: LogFile, options: FoldOptions): Promise<readonly ProviderFact[]> {
   if (!/^[0-9a-f]{64}$/.test(digest)) return [];
-  const handle = openForReading(folded.path);
+  using handle = openForReading(folded.path);
   if (handle === null) throw failure('LOG_INVALID', `${folded.path} was removed while infra was reading it.`);
   const file = { ...folded, handle };
   const reader = new RowReader(file, { ...options, skipInvalid: true });
@@ -189,6 +185,6 @@ async function factsUnder(digest: string, folded: LogFile, options: FoldOptions)
       // A row without a key is never a duplicate.
       if (target === null || target === options.target) facts.set(key ?? entry, item.fact);
     }
-  }).finally(() => handle.close());
+  });
   return [...facts.values()];
 }

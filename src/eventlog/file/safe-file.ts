@@ -26,12 +26,12 @@ export function openForReading(path: string): OpenFile | null {
 }
 
 /** Opens a regular file for reading and appending; made with mode 0600 where it is missing. */
-export function openForAppending(path: string): { readonly handle: OpenFile; readonly created: boolean } {
+export function openForAppending(path: string): { readonly file: OpenFile; readonly created: boolean } {
   const flags = constants.O_RDWR | constants.O_APPEND;
   const existing = openGuarded(path, flags);
-  if (existing !== null) return { handle: existing, created: false };
+  if (existing !== null) return { file: existing, created: false };
   try {
-    return { handle: new OpenFile(path, flags | NEW), created: true };
+    return { file: new OpenFile(path, flags | NEW), created: true };
   } catch (error) {
     throwUnlessExists(error, path);
     return openForAppending(path);
@@ -92,8 +92,8 @@ export function makeFolder(path: string): void {
 
 /** Makes a folder's entries durable. */
 export async function syncFolder(path: string): Promise<void> {
-  const handle = new OpenFile(path, constants.O_RDONLY | constants.O_DIRECTORY);
-  await handle.sync().finally(() => handle.close());
+  using handle = new OpenFile(path, constants.O_RDONLY | constants.O_DIRECTORY);
+  await handle.sync();
 }
 
 function throwUnlessExists(error: unknown, path: string): void {

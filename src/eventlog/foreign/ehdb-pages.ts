@@ -35,37 +35,33 @@ interface ServedRow {
  */
 export async function* eachPage(server: EhdbServer, warn: Warn): AsyncGenerator<readonly ServedRow[]> {
   const { endpoint, limits } = server;
-  const http = new HttpClient(server.limits, server.proxy ?? null);
+  await using http = new HttpClient(server.limits, server.proxy ?? null);
   const askAfter = async (after: number) => {
     const { reply, records } = readPage(await getPage(server, http, after), server);
     return { reply, rows: records.map((record) => servedRow(record, server)) };
   };
   let progress: Progress = { last: -1, seen: new Set(), count: 0, cap: null };
   const coverage = new Coverage();
-  try {
-    for (;;) {
-      const { last, seen, cap } = progress;
-      const { reply, rows } = await askAfter(Math.max(0, last - 1));
-      coverage.add(reply, rows.length, rows[0]?.sequence ?? null);
-      const fresh = sortRows(rows, (row) => row).filter(({ key }) => !seen.has(key));
-      checkPage(rows, fresh, last, server);
-      if (fresh.length > 0) {
-        yield fresh;
-        progress = advance(progress, rows, limits.pageRows);
-        continue;
-      }
-      if (rows.some(({ sequence }) => sequence < last)) checkOnlyPage(reply, rows.length, server, warn);
-      // A server may cap its pages. If all rows of the last page share one number, more of them may be cut off.
-      if (rows.length > 1 && isOfOneNumber(rows)) {
-        if (cap !== null && rows.length >= cap) throw stuckAt(rows, server);
-        if ((await askAfter(last)).rows.some(({ sequence }) => sequence > last)) throw stuckAt(rows, server);
-      }
-      coverage.endAt(reply);
-      for (const item of coverage.warnings(endpoint.href, endpoint.searchParams.has('execution'))) warn(item);
-      return;
+  for (;;) {
+    const { last, seen, cap } = progress;
+    const { reply, rows } = await askAfter(Math.max(0, last - 1));
+    coverage.add(reply, rows.length, rows[0]?.sequence ?? null);
+    const fresh = sortRows(rows, (row) => row).filter(({ key }) => !seen.has(key));
+    checkPage(rows, fresh, last, server);
+    if (fresh.length > 0) {
+      yield fresh;
+      progress = advance(progress, rows, limits.pageRows);
+      continue;
     }
-  } finally {
-    await http.close();
+    if (rows.some(({ sequence }) => sequence < last)) checkOnlyPage(reply, rows.length, server, warn);
+    // A server may cap its pages. If all rows of the last page share one number, more of them may be cut off.
+    if (rows.length > 1 && isOfOneNumber(rows)) {
+      if (cap !== null && rows.length >= cap) throw stuckAt(rows, server);
+      if ((await askAfter(last)).rows.some(({ sequence }) => sequence > last)) throw stuckAt(rows, server);
+    }
+    coverage.endAt(reply);
+    for (const item of coverage.warnings(endpoint.href, endpoint.searchParams.has('execution'))) warn(item);
+    return;
   }
 }
 

@@ -41,13 +41,9 @@ export function noteApply(
 
 /** The playbook's last apply from this folder, if that recorded no fact. */
 export function idleApplyOf(folder: InfraFolder, subject: NoteKey): TimedApply | null {
-  const file = openForReading(pathOf(folder, subject));
-  try {
-    const [, digest, at] = NOTE.exec(file?.read(0, Math.min(file.stat().size, NOTE_BYTES)).toString() ?? '') ?? [];
-    return digest === undefined ? null : { digest, at: Number(at) };
-  } finally {
-    file?.close();
-  }
+  using file = openForReading(pathOf(folder, subject));
+  const [, digest, at] = NOTE.exec(file?.read(0, Math.min(file.stat().size, NOTE_BYTES)).toString() ?? '') ?? [];
+  return digest === undefined ? null : { digest, at: Number(at) };
 }
 
 function pathOf(folder: InfraFolder, subject: NoteKey): string {

@@ -34,15 +34,12 @@ export function rememberOutputs(folder: InfraFolder, report: ApplyReport): void 
 }
 
 function readHashes(path: string): ReadonlySet<string> | null {
-  let file: ReturnType<typeof openForReading> = null;
   try {
-    file = openForReading(path);
+    using file = openForReading(path);
     return file && new Set(file.read(0, file.stat().size).toString().split('\n'));
   } catch (error) {
     if (!isFileError(error)) throw error;
     return null;
-  } finally {
-    file?.close();
   }
 }
 

@@ -33,14 +33,12 @@ const MAX_CLAIM = 4096;
 
 async function claimIn(folder: string): Promise<string> {
   const { O_RDONLY, O_NOFOLLOW, O_NONBLOCK } = constants;
-  const handle = await open(join(folder, CLAIM_FILE), O_RDONLY | O_NOFOLLOW | O_NONBLOCK).catch(() => null);
+  await using handle = await open(join(folder, CLAIM_FILE), O_RDONLY | O_NOFOLLOW | O_NONBLOCK).catch(() => null);
   if (handle === null) return '';
   try {
     const { bytesRead, buffer } = await handle.read(Buffer.alloc(MAX_CLAIM), 0, MAX_CLAIM, 0);
     return buffer.toString('utf8', 0, bytesRead);
   } catch {
     return '';
-  } finally {
-    await handle.close();
   }
 }

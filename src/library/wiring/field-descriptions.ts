@@ -29,9 +29,9 @@ type Loaded = { readonly texts: ReadonlyMap<string, string> } | Pick<Trouble, 't
 export async function withDescriptions<T>({ host, warn }: DocsRequest, build: (describe: Describe) => T): Promise<T> {
   const apis = new Map<string, Api>();
   build(({ collection }) => void apis.set(`${collection.service} ${collection.version}`, collection));
-  const http = new HttpClient({ requestMs: REQUEST_MS }, readProxy(host.env));
+  await using http = new HttpClient({ requestMs: REQUEST_MS }, readProxy(host.env));
   const loading = [...apis].map(async ([name, api]) => ({ name, ...(await load(host, http, api)) }));
-  const loaded = await Promise.all(loading).finally(() => http.close());
+  const loaded = await Promise.all(loading);
   const failed = loaded.filter((one) => 'text' in one);
   for (const [cause, same] of Map.groupBy(failed, ({ text }) => text)) {
     const detail = `The fields of ${same.map(({ name }) => name).join(', ')} have no descriptions: ${cause}.`;

@@ -145,22 +145,18 @@ async function confinedPath(wanted: WantedFile, folder: string | null, allowed: 
 
 /** Checks and reads through one handle, so the file can't be swapped. Follows no symlink and waits for no pipe. */
 async function readChecked(path: string, wanted: WantedFile, { uid, onRead }: FilePlace) {
-  const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
-  try {
-    const info = await handle.stat();
-    if (!info.isFile()) throw unsafe(wanted, 'is not a regular file.', 'Name a file, and not a folder or a pipe.');
-    if (wanted.isPrivate && uid !== null) {
-      if (info.uid !== uid) throw unsafe(wanted, 'belongs to another user.', OWN_IT);
-      if ((info.mode & GROUP_AND_OTHERS) !== 0)
-        throw unsafe(wanted, 'may be read or written by others.', `chmod go= ${wanted.file}`);
-    }
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(wanted.maxBytes + 1), 0, wanted.maxBytes + 1, 0);
-    const content = buffer.subarray(0, bytesRead);
-    onRead?.(path, content, info.mode);
-    return { content, problems: otherWriters(wanted, info, uid) };
-  } finally {
-    await handle.close();
+  await using handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+  const info = await handle.stat();
+  if (!info.isFile()) throw unsafe(wanted, 'is not a regular file.', 'Name a file, and not a folder or a pipe.');
+  if (wanted.isPrivate && uid !== null) {
+    if (info.uid !== uid) throw unsafe(wanted, 'belongs to another user.', OWN_IT);
+    if ((info.mode & GROUP_AND_OTHERS) !== 0)
+      throw unsafe(wanted, 'may be read or written by others.', `chmod go= ${wanted.file}`);
   }
+  const { buffer, bytesRead } = await handle.read(Buffer.alloc(wanted.maxBytes + 1), 0, wanted.maxBytes + 1, 0);
+  const content = buffer.subarray(0, bytesRead);
+  onRead?.(path, content, info.mode);
+  return { content, problems: otherWriters(wanted, info, uid) };
 }
 
 function otherWriters(wanted: WantedFile, info: Stats, uid: number | null): readonly InputProblem[] {

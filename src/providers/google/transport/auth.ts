@@ -224,15 +224,9 @@ export async function hasMetadataServer(): Promise<boolean> {
 class OutOfTime extends Error {}
 
 async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  const expiry = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new OutOfTime(`no response within ${ms} ms`)), ms);
-  });
-  try {
-    return await Promise.race([promise, expiry]);
-  } finally {
-    clearTimeout(timer);
-  }
+  const { promise: expiry, reject } = Promise.withResolvers<never>();
+  using _timer = setTimeout(() => reject(new OutOfTime(`no response within ${ms} ms`)), ms);
+  return await Promise.race([promise, expiry]);
 }
 
 /** A gaxios error carries the request with its secrets, so only its status, code and scrubbed message are kept. */

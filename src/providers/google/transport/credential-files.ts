@@ -125,15 +125,11 @@ async function readCredentialFile(name: string, role: string, schema: z.ZodMiniT
 async function readSmallFile(file: string): Promise<{ readonly text: string } | 'missing' | null> {
   try {
     // Non-blocking, so that a pipe is refused instead of waited for.
-    const handle = await open(file, constants.O_RDONLY | constants.O_NONBLOCK);
-    try {
-      const stats = await handle.stat();
-      if (!stats.isFile() || stats.size > MAX_BYTES) return null;
-      const text = decodeText(await handle.readFile());
-      return text === null ? null : { text };
-    } finally {
-      await handle.close();
-    }
+    await using handle = await open(file, constants.O_RDONLY | constants.O_NONBLOCK);
+    const stats = await handle.stat();
+    if (!stats.isFile() || stats.size > MAX_BYTES) return null;
+    const text = decodeText(await handle.readFile());
+    return text === null ? null : { text };
   } catch (error) {
     return error instanceof Error && 'code' in error && error.code === 'ENOENT' ? 'missing' : null;
   }
