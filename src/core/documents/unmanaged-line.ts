@@ -1,5 +1,7 @@
 // An unmanaged resource in one line, for reports and for the header of a clean-up.
+
 import { orphanPriceText } from '../prices/price-text.ts';
+import { lastKey } from '../text/last-part.ts';
 import type { OrphanAccess, PlainGrant, ResourceUser, UnmanagedEntry } from './authors-and-unmanaged.ts';
 
 export const UNSEEN_USERS = 'Applications, other projects and changes by hand may use a resource unseen.';
@@ -95,7 +97,7 @@ export function grantText({ role, member, resource, isInherited }: PlainGrant): 
 export function userText({ urn, stack, address, name, text }: ResourceUser): string {
   if (text !== undefined) return text;
   const [, , kind = '', ...path] = (urn ?? '').split(':');
-  const own = address ?? `${kind.replace(/.*\./, '')}/${(name ?? path.join(':')).replace(/.*\/(?![A-Z]+$)/, '')}`;
+  const own = address ?? `${lastKey(kind)}/${(name ?? path.join(':')).replace(/.*\/(?![A-Z]+$)/, '')}`;
   return stack === null ? own : `${own} (stack ${stack})`;
 }
 

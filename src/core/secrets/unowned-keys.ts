@@ -1,7 +1,6 @@
 import { type Diagnostic, diagnostic } from '../diagnostics.ts';
 import type { OwnershipModel } from '../log/fold.ts';
-
-const lastId = (name: string) => name.slice(name.lastIndexOf('/') + 1);
+import { lastId } from '../text/last-part.ts';
 
 /** For a plan that makes a key beside the keys `existing`: warns of those that the log does not have. */
 export function unownedKeysWarning(existing: readonly string[], { owned }: OwnershipModel): readonly Diagnostic[] {

@@ -1,13 +1,15 @@
 // This module matches key steps, such as for service account keys, with the keys in the log. The cloud names most keys
 // itself, and two keys of one account may agree in every field. So a key's URN ends in a logical id, which `infra`
 // gives and which stays the same when the step is edited or renamed.
+
 import { stackName } from '../../core/log/fold.ts';
 import { sourcesIn } from '../../core/secrets/secret-sources.ts';
 import { localAddress } from '../../core/steps/step.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { objectOf } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from './resource-index.ts';
-import { leavesUrnOpen, logicalIdIn, withFirstUrns, withLogicalId } from './stable-urns.ts';
+import { leavesUrnOpen, withFirstUrns, withLogicalId } from './stable-urns.ts';
 import { type LinkedStep, StepResources } from './step-resources.ts';
 
 /** A step with the name of its playbook. `playbook` is an empty string where the caller does not know the name. */
@@ -113,7 +115,7 @@ export function withLoggedKeys<T extends KeyStep>(
       const free = seeker.candidates.filter(({ urn }) => !named.has(urn));
       const key = free.find((one) => rule(one, seeker, free));
       if (key === undefined) continue;
-      found.set(seeker, logicalIdIn(key.urn));
+      found.set(seeker, lastId(key.urn));
       named.add(key.urn);
     }
   const all = new Map(steps);
@@ -122,7 +124,7 @@ export function withLoggedKeys<T extends KeyStep>(
     const { item, candidates } = seeker;
     const id = found.get(seeker) ?? null;
     const isNew = id === null && isStored(item);
-    const taken = [...candidates.map(({ urn }) => logicalIdIn(urn)), ...newIds];
+    const taken = [...candidates.map(({ urn }) => lastId(urn)), ...newIds];
     const known = isNew ? withNewLogicalId(item, taken) : withLogicalId(item, id);
     if (isNew) newIds.push(known.declaration.logicalId ?? '');
     all.set(item.step.address, known);

@@ -1,7 +1,9 @@
 // The URN of some resources has fields that can change: a group's display name, a membership's roles. Such a resource
 // keeps the URN that it was first applied under, so that an edit is an update and not a new resource.
+
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { lazily, objectOf } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from './resource-index.ts';
@@ -17,8 +19,6 @@ export function withLogicalId<T extends LinkedStep>(item: T, id: string | null):
   const declaration = { ...item.declaration, urn: null, logicalId: id ?? undefined };
   return { ...item, declaration: { ...declaration, urn: item.catalogue.urnOf(declaration, declaration.desired) } };
 }
-
-export const logicalIdIn = (urn: string) => urn.slice(urn.lastIndexOf('/') + 1);
 
 /** Whether only the log tells the step's URN, because its resource may have been applied with other fields. */
 export function keepsFirstUrn(item: LinkedStep): boolean {
@@ -71,7 +71,7 @@ function withUrnsFor<T extends LinkedStep>(items: readonly T[], steps: ReadonlyM
     // A group that is created again gets another id, so a membership's URN must still follow its group.
     const named = identifiesItself(item)
       ? { ...item, declaration: { ...item.declaration, urn } }
-      : withLogicalId(item, logicalIdIn(urn));
+      : withLogicalId(item, lastId(urn));
     return [[item.step.address, named] as const];
   });
   return changed.length === 0 ? steps : new Map([...steps, ...changed]);

@@ -5,6 +5,7 @@ import { differencesOf, type LeafDiff } from '../../core/changes/differences.ts'
 import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { dottedPath, eachLeaf, isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { type Json, unknownsIn } from '../../core/values/value.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
@@ -64,5 +65,5 @@ function namesAnother(live: Json, { former, urn, ownership, item }: PlannedStep)
 }
 
 function shortName(urn: string): string {
-  return nameInUrn(urn).split('/').at(-1) ?? '';
+  return lastId(nameInUrn(urn));
 }

@@ -1,4 +1,5 @@
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { displayObject, isKnown, textAt, type ValueObject } from '../../core/values/value.ts';
 import { resolveReferences, type StepResult } from '../prepare/references.ts';
 import type { DecidedStep } from '../step-run.ts';
@@ -41,6 +42,6 @@ function isPartOfNew(run: DecidedStep, others: DecidedStep['dependencies']): boo
 /** A guess at the result of a container's create, from its declared values. A built-in part may be named by it. */
 function expectedResult({ desired }: DecidedStep): StepResult {
   const known = displayObject(Object.fromEntries(Object.entries(desired).filter(([, value]) => isKnown(value))));
-  const name = textAt(displayObject(desired), 'name').replace(/.*\//, '');
+  const name = lastId(textAt(displayObject(desired), 'name'));
   return { data: { resource: { ...known, name } }, complete: false };
 }

@@ -4,6 +4,7 @@
 import type { Reset } from '../../core/changes/change.ts';
 import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import { isAtOrBelow, valuesAt, withoutPositions } from '../../core/value-paths.ts';
 import { displayObject, type Json, jsonEquals, listAt, objectOf } from '../../core/values/value.ts';
 import { readOwned } from '../../ownership/protection/live-protection.ts';
@@ -40,7 +41,7 @@ function isUnedited({ desired }: StepRun, { lastDesired }: Owned, path: string):
 function refusal({ item }: StepRun, lost: readonly Reset[], entry: string): Diagnostic {
   // A shipped module's input has the name of the field that it fills.
   const isInput = item.step.module?.isShipped === true;
-  const keyOf = (path: string) => (isInput ? path.split('.').at(-1) : path);
+  const keyOf = (path: string) => (isInput ? lastKey(path) : path);
   const lines = lost.map(({ path, actual }) => `${keyOf(path)}: ${JSON.stringify(actual)}`).join(', ');
   const detail =
     "The old resource runs deployed code. The new one would start with the playbook's value under create_only.";

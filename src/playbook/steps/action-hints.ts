@@ -1,16 +1,17 @@
 // Finds the action that an unknown name means. Only a playbook with such a name loads this file.
+
 import { advice, finished, type Hint, inlineYaml } from '../../core/command-hints.ts';
 import { terraformTypeOf } from '../../core/documents/terraform-equivalents.ts';
 import type { GuessTables } from '../../core/steps/action-tables.ts';
 import type { ActionCatalogue } from '../../core/steps/catalogue.ts';
 import { editDistance, nearest } from '../../core/text/did-you-mean.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import type { ActionGuess, UnknownAction } from './actions.ts';
 import { grantHint } from './grant-hints.ts';
 import {
   actionsByService,
   asTerraformType,
   inService,
-  lastOf,
   type MeantKinds,
   meantKinds,
   serviceOf,
@@ -46,7 +47,7 @@ export function guessAction(unknown: UnknownAction, tables: GuessTables | undefi
     const meant = meantKinds(guess, catalogue, tables);
     if (meant.kinds.length === 0) continue;
     const among = guessAmong(meant, full, catalogue);
-    if (meant.ofType === undefined || lastOf(full) !== 'ensure') return among;
+    if (meant.ofType === undefined || lastKey(full) !== 'ensure') return among;
     return { ...among, action: meant.ofType, unknownWord: { guessedType: asTerraformType(guess) } };
   }
   return { hint: listing(full, catalogue) };
@@ -62,9 +63,9 @@ function guessAmong({ kinds, place }: MeantKinds, written: string, catalogue: Ac
   const endingsOf = (kind: string) =>
     actionsByService(catalogue)(serviceOf(kind))
       .filter((action) => withoutLast(action) === kind)
-      .map(lastOf);
+      .map(lastKey);
   const meant = kinds.flatMap((kind) => {
-    const ending = nearest(lastOf(written), endingsOf(kind));
+    const ending = nearest(lastKey(written), endingsOf(kind));
     return ending === null ? [] : `${kind}.${ending}`;
   });
   const needsPlace = place !== undefined && place !== 'global';

@@ -6,6 +6,7 @@ import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
 import { flattened, joinSources, NO_SOURCES } from '../../core/steps/result-sources.ts';
 import { BLANK_STEP, type Playbook, type Step } from '../../core/steps/step.ts';
 import { didYouMean, meantInput } from '../../core/text/did-you-mean.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import { keysIn } from '../../core/value-paths.ts';
 import { knownLater } from '../../core/values/placeholders.ts';
 import {
@@ -330,7 +331,7 @@ function readInput(
 /** `exec` has no plan that could refuse before the first write, and a module can't read `env`. */
 function payloadsOf({ executionId, scope }: PlaybookContext, { tool, action }: ChosenTool): readonly TreeNode[] {
   if (executionId !== null || scope !== null || !action.secrets?.hasPayload) return [];
-  const keys = new Set(action.secrets.inputs?.map((path) => path.split('.').at(-1)));
+  const keys = new Set(action.secrets.inputs?.map(lastKey));
   const search = (node: TreeNode | null): readonly TreeNode[] => {
     if (node?.kind === 'list') return node.items.flatMap(search);
     const entries = node?.kind === 'map' ? [...node.entries.values()] : [];

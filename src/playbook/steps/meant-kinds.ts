@@ -1,7 +1,9 @@
 // Finds the kinds that a wrong name means. Another kind than was meant misleads, so in doubt it finds none.
+
 import type { GuessTables } from '../../core/steps/action-tables.ts';
 import type { ActionCatalogue } from '../../core/steps/catalogue.ts';
 import { editDistance, nearest } from '../../core/text/did-you-mean.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import { once, onceWeakly } from '../../core/values/value.ts';
 
 const MOST_KINDS = 5;
@@ -9,7 +11,6 @@ const MOST_KINDS = 5;
 const LETTERS_PER_EDIT = 5;
 
 export const withoutLast = (name: string) => name.slice(0, Math.max(0, name.lastIndexOf('.')));
-export const lastOf = (name: string) => name.slice(name.lastIndexOf('.') + 1);
 export const serviceOf = (name: string) => name.split('.')[1] ?? '';
 
 /** `google_sql_user` for `google.sql.user`. */
@@ -76,7 +77,7 @@ const wordsOf = (kind: string) => kind.split('.').slice(2);
 
 /** The kinds that end in the last word, whatever stands between, the shortest first. */
 function kindsNamed(words: readonly string[], kinds: readonly string[]): readonly string[] {
-  const named = kinds.filter((kind) => stemOf(lastOf(kind)) === stemOf(words.at(-1) ?? ''));
+  const named = kinds.filter((kind) => stemOf(lastKey(kind)) === stemOf(words.at(-1) ?? ''));
   const whole = named.filter((kind) => wordsOf(kind).map(stemOf).join() === words.map(stemOf).join());
   const found = words.length > 1 && whole.length > 0 ? whole : named;
   return found.toSorted((a, b) => a.length - b.length).slice(0, MOST_KINDS);

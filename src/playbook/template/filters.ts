@@ -1,4 +1,5 @@
 import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { splitAtMost } from '../../core/text/search.ts';
 import { combine } from './combine-filter.ts';
 import type { Budget } from './cost-budget.ts';
@@ -233,8 +234,7 @@ function capitalized(text: string): string {
 }
 
 function basename(value: Known): Known {
-  const path = textArgument(value, 'basename');
-  return path.slice(path.lastIndexOf('/') + 1);
+  return lastId(textArgument(value, 'basename'));
 }
 
 function trim(value: Known, args: Arguments, budget: Budget): Known {

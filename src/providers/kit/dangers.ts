@@ -2,6 +2,7 @@ import type { Sides } from '../../core/changes/dangers.ts';
 import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
 import { distinctBy } from '../../core/distinct.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import { type FoundValue, isRelated, itemsAt, valueAt } from '../../core/value-paths.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
@@ -245,7 +246,7 @@ export const turnsOff: DangerRule = {
 /** The field keeps the public out: with these values, or else with any. */
 export function restricts(...values: readonly Json[]): DangerRule {
   const describe = (path: string) => {
-    if (values.length === 1) return ofField(path.replace(/.*\./, ''), `is no longer ${values[0]}`);
+    if (values.length === 1) return ofField(lastKey(path), `is no longer ${values[0]}`);
     const words = ofField(path, 'no longer limits access');
     return { ...words, gist: words.text };
   };

@@ -1,9 +1,11 @@
 // The parts of `infra explain KIND` that both clouds share. Only that command loads this file.
+
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
 import { failure } from '../../core/diagnostics.ts';
 import type { ExampleStep, Explanation } from '../../core/documents/reports.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import { itemsAt } from '../../core/value-paths.ts';
 import { CONVERSION } from '../../core/values/json-schema.ts';
 import { type JsonObject, lazily, objectOf } from '../../core/values/value.ts';
@@ -36,7 +38,7 @@ export function inOrderOfUse(rows: Rows, example: JsonObject | null, path: reado
   const used = itemsAt(example, path).flatMap(({ value }) => Object.keys(objectOf(value)));
   const isRequired = ({ traits }: Rows[number]) => traits.some((trait) => trait.startsWith('required'));
   const place = ({ name }: Rows[number]) => {
-    const index = used.indexOf(name.replace(/.*\./, ''));
+    const index = used.indexOf(lastKey(name));
     return index === -1 ? used.length : index;
   };
   return rows.toSorted((a, b) => Number(isRequired(b)) - Number(isRequired(a)) || place(a) - place(b));

@@ -1,6 +1,8 @@
 // The few words that tell an unmanaged resource from its neighbours, such as `2000 GB pd-ssd`.
+
 import { reportFilter } from '../../core/secrets/report-filter.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-keys.ts';
+import { lastId, lastKey } from '../../core/text/last-part.ts';
 import { valueAt } from '../../core/value-paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
 
@@ -10,9 +12,9 @@ const USUAL_STATE = /^(READY|RUNNING|RUNNABLE|ACTIVE|ENABLED|ALWAYS|RESERVED|EST
 const STOPPED = /^(TERMINATED|NEVER)$/;
 
 const FORMATS: Readonly<Record<string, (value: string, path: string) => string>> = {
-  id: (link) => link.replace(/.*\//, ''),
+  id: lastId,
   gb: (bytes) => String(Math.ceil((Number(bytes) / GIB) * 10) / 10),
-  flag: (value, path) => (value === 'true' ? path.replace(/.*\./, '') : ''),
+  flag: (value, path) => (value === 'true' ? lastKey(path) : ''),
   state: (state) =>
     USUAL_STATE.test(state) ? '' : state.replace(STOPPED, 'stopped').toLowerCase().replaceAll('_', ' '),
 };

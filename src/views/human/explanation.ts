@@ -1,4 +1,5 @@
 import type { ExplainedDefault, Explanation } from '../../core/documents/reports.ts';
+import { lastKey } from '../../core/text/last-part.ts';
 import { escapeText, wrap } from '../text.ts';
 import { unbroken } from './wrap-lines.ts';
 
@@ -87,7 +88,7 @@ function wrappedList(words: readonly string[]): string[] {
 function fieldSections(subject: string, fields: readonly FieldRow[]): string[] {
   const enumsOf = ({ type, traits }: FieldRow) => [type, ...traits].flatMap((text) => longEnum(text) ?? []);
   const [first] = fields;
-  if (fields.length === 1 && first !== undefined && subject.endsWith(`.${first.name.replace(/.*\./, '')}`))
+  if (fields.length === 1 && first !== undefined && subject.endsWith(`.${lastKey(first.name)}`))
     return [section('Field:', table(fields)), section('Values:', wrappedList(enumsOf(first)))];
   const inputs = fields.filter((field) => !isResult(field));
   const results = fields.filter(isResult);

@@ -5,6 +5,7 @@ import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES, sourcesByPlace } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { isRelated, withoutPositions } from '../../core/value-paths.ts';
 import { canonicalJson, isJsonObject, type Json, jsonEquals } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
@@ -56,7 +57,7 @@ function spelledLike(path: Json, link: Json): Json {
   if (typeof path !== 'string' || typeof link !== 'string' || !link.startsWith('https://www.googleapis.com/'))
     return link;
   const collection = path.slice(0, path.lastIndexOf('/') + 1);
-  const own = collection + link.slice(link.lastIndexOf('/') + 1);
+  const own = collection + lastId(link);
   return collection !== '' && own !== path && link.endsWith(`/${own}`) ? own : link;
 }
 

@@ -3,6 +3,7 @@
 
 import { compareText } from '../../core/graph.ts';
 import { innerAddresses, isUrn, isWithin, withoutKeys } from '../../core/steps/address.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { count, displayWidth, hanging } from '../text.ts';
 import { type EntryDetail, isOfField } from './details.ts';
 import { FULL_NAME } from './parts.ts';
@@ -162,9 +163,7 @@ function joinedIn(column: keyof Cells, blocks: readonly Block[]): readonly Block
 function placeList(names: readonly string[]): string {
   const siblings = Map.groupBy(names, (name) => FULL_NAME.exec(name)?.slice(1, 3).reverse().join(' of ') ?? '');
   const lists = [...siblings].map(([parent, own]) =>
-    parent === '' || own.length === 1
-      ? own.join(', ')
-      : `${own.length} ${parent}: ${own.map((name) => name.slice(name.lastIndexOf('/') + 1)).join(', ')}`,
+    parent === '' || own.length === 1 ? own.join(', ') : `${own.length} ${parent}: ${own.map(lastId).join(', ')}`,
   );
   return lists.join('; ');
 }

@@ -4,6 +4,7 @@ import { type Code, type Diagnostic, shortList } from '../../core/diagnostics.ts
 import { kindsText } from '../../core/documents/inventory.ts';
 import { isOfUnreadPolicy } from '../../core/documents/reports.ts';
 import { type FailureReason, type Gap, type GapReason, isRoutineGap } from '../../core/documents/unchecked-reasons.ts';
+import { lastId } from '../../core/text/last-part.ts';
 import { count, escapeText } from '../text.ts';
 
 type Wording = (number: number, names: readonly string[], gap: Gap) => string;
@@ -130,8 +131,6 @@ function bindingsOf(buckets: readonly string[]): string {
 const named = (words: string, names: readonly string[]) =>
   names.length === 0 ? words : `${words} (${shortList(names)})`;
 
-const lastPart = (name: string) => name.slice(name.lastIndexOf('/') + 1);
-
 /** A limit keeps its remedy, and the names that its count would not tell. Without an entry, it has its whole words. */
 const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unselected_steps: (number) => `${count(number, 'step')} (--target or --exclude)`,
@@ -147,7 +146,7 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unread_variables: (number) => `variables of ${count(number, 'function')}`,
   unread_members: (number) => count(number, 'undeclared list'),
   unread_catalogues: (_, names) => `whether ${shortList(names)} ${names.length === 1 ? 'exists' : 'exist'}`,
-  public_access: (_, names) => `public access to ${shortList(names.map(lastPart))} (read refused)`,
+  public_access: (_, names) => `public access to ${shortList(names.map(lastId))} (read refused)`,
   unsearched_grants: (number, names) => `grants on ${count(number, 'Yandex resource')}${bindingsOf(names)}`,
   unknown_agents: (number, names) => named(`grants of ${count(number, 'service agent')}`, names),
   authoritative_steps: (_, names) => `authoritative steps of ${shortList(names)} (give the playbooks)`,

@@ -1,4 +1,5 @@
 // Edits the text of pipeline-access.yaml. Custom roles with equal permissions name one list, through a YAML alias.
+
 import {
   Alias,
   type Document,
@@ -14,6 +15,7 @@ import {
   YAMLSeq,
 } from 'yaml';
 import type { AccessEntry, PipelineAccess } from '../../../core/documents/pipeline-access.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 
 const LISTS = 'permissions';
 const LISTS_NOTE = ' Roles share a list as long as they need the same permissions.';
@@ -158,7 +160,7 @@ function shareLists(document: Document, roles: readonly Role[]): readonly Listed
 
 /** The role's id, with a number if another list has it. */
 function freeName(lists: YAMLMap, role: string): string {
-  const id = role.slice(role.lastIndexOf('/') + 1);
+  const id = lastId(role);
   const isTaken = (name: string) => lists.has(name) || lists.items.some(({ value }) => anchorOf(value) === name);
   let name = id;
   for (let number = 2; isTaken(name); number += 1) name = `${id}-${number}`;

@@ -1,9 +1,10 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { nearestDeclared, suggestionHint } from '../../kit/nearest-declared.ts';
 import type { Target } from '../../read-records.ts';
-import { lastId, mayBeSame } from '../tables/names.ts';
+import { mayBeSame } from '../tables/names.ts';
 
 /**
  * The warning of a step whose own read has shown that the resource `name`, which would hold its entry, is missing. None

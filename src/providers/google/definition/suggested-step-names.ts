@@ -1,7 +1,7 @@
+import { lastId } from '../../../core/text/last-part.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import type { PlacedGrant } from '../iam/policy.ts';
 import { idOf } from '../names.ts';
-import { lastId } from '../tables/names.ts';
 
 /** Suggests step names for the folders and grants of a scope, the shortest first. */
 export class ScopeNames {

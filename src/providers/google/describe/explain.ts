@@ -1,6 +1,7 @@
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { Explanation } from '../../../core/documents/reports.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
+import { lastKey } from '../../../core/text/last-part.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { effectTraits } from '../../kit/edit-effects.ts';
 import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explain-kind.ts';
@@ -263,7 +264,7 @@ function isSetByGoogle(field: Field, api: ApiKind): boolean {
   const hasOwnIds =
     rules.changes.knownInDepth === true || Object.values(rules.fields ?? {}).some(({ outputOnly }) => outputOnly);
   const isRecord = (hasOwnIds && TOP_IDS.includes(path)) || TOP_TIMES.includes(path) || DELETION_TIME.test(path);
-  return isRecord || BOOKKEEPING.test(path.replace(/.*\./, '')) || (profileOf(field).outputOnly && !field.hasOwnMethod);
+  return isRecord || BOOKKEEPING.test(lastKey(path)) || (profileOf(field).outputOnly && !field.hasOwnMethod);
 }
 
 function traitsOf(field: Field, collection: Collection, api: ApiKind): string[] {

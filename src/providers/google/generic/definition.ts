@@ -1,5 +1,6 @@
 import { withoutSources } from '../../../core/secrets/secret-sources.ts';
 import { nearest } from '../../../core/text/did-you-mean.ts';
+import { lastId, lastKey } from '../../../core/text/last-part.ts';
 import { textsIn } from '../../../core/value-paths.ts';
 import {
   displayObject,
@@ -109,7 +110,7 @@ export class GenericKinds {
 function define(api: ApiKind, book: RuleBook): GenericDefinition {
   const { rules, service, name: type } = api;
   const of = (desired: ValueObject) => resourceOf(api, desired);
-  const word = type.replace(/.*\./, '');
+  const word = lastKey(type);
   const title = findingTitle(api);
   return {
     api,
@@ -235,7 +236,7 @@ function isOfKey(resource: Resource | null, urn: string): boolean {
   return isInCollection && key.length > 0 && collection.create?.carries === undefined && !/\/\d+$/.test(urn);
 }
 
-const RUNS_AS_OR_DEFAULT = runsAsOrDefault((account) => DEFAULT_ACCOUNT.test(String(account).replace(/.*\//, '')));
+const RUNS_AS_OR_DEFAULT = runsAsOrDefault((account) => DEFAULT_ACCOUNT.test(lastId(String(account))));
 
 /** The values of the enum at `path`, if `value` is newer than they are. Otherwise none. */
 function olderValues(api: ApiKind, path: string, value: Json): readonly string[] {

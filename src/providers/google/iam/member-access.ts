@@ -1,5 +1,5 @@
 import type { Access } from '../../../core/steps/member-access.ts';
-import { lastId } from '../tables/names.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { normalizeMember, PUBLIC_MEMBERS } from './members.ts';
 import { isNamedLikeAgent, isServiceAgent } from './service-agents.ts';
 

@@ -1,3 +1,4 @@
+import { lastId } from '../../../core/text/last-part.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import { mapSome } from '../definition/listing.ts';
 import { listRequest } from '../generic/model/requests.ts';
@@ -5,7 +6,7 @@ import { Resource } from '../generic/model/resource.ts';
 import { listResources } from '../generic/read/observe.ts';
 import { nameSegments } from '../names.ts';
 import { isApiOff, type ListAnswer, type Reads } from '../read-kit/cached-reads.ts';
-import { idsIn, lastId, ownerOf, relativeName } from '../tables/names.ts';
+import { idsIn, ownerOf, relativeName } from '../tables/names.ts';
 import { deniedPermission } from '../transport/failure-details.ts';
 
 /** `place` is set if the list covers only one location of its parent. */

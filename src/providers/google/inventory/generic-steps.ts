@@ -1,5 +1,6 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { isBelow, mapLeaves, valueAt } from '../../../core/value-paths.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import {
@@ -35,7 +36,6 @@ import { withoutLiveSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
-import { lastId } from '../tables/names.ts';
 import { creatable, withoutReported, withoutRollouts } from './creatable-fields.ts';
 import { leftToPipeline } from './deploy-pipelines.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';

@@ -1,5 +1,7 @@
 // A leftover of a deleted GKE cluster or Composer environment has its mark, and yet nothing manages it.
+
 import { diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import type { ManagerLabels } from '../definition/creator-marks.ts';
@@ -7,7 +9,6 @@ import { Resource } from '../generic/model/resource.ts';
 import { listResources, lookUp } from '../generic/read/observe.ts';
 import { type Answer, failedRead, isApiOff, type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { isClusterVolume, MANAGER_LABELS, OUTLIVES_MANAGER } from '../services/creator-marks.ts';
-import { lastId } from '../tables/names.ts';
 import { inAllLocations } from './all-locations.ts';
 import { resourceNamed } from './neighbouring-resources.ts';
 

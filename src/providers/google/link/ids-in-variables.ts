@@ -1,7 +1,7 @@
 // `TOPIC=order-events`: a variable whose whole value is the id of a resource in its own project.
+import { lastId } from '../../../core/text/last-part.ts';
 import { isJsonObject, type Json, lazily, listOf, textAt } from '../../../core/values/value.ts';
 import { NAMED_IN_VARIABLES } from '../services/unmanaged-uses.ts';
-import { lastId } from '../tables/names.ts';
 import type { Known } from './runtime-needs.ts';
 
 const VARIABLES = /^env$|env_?vars$|variables$|^substitutions$/i;

@@ -2,13 +2,13 @@
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { isOfSamePlaybook, type Step } from '../../../core/steps/step.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { lastField } from '../../../core/value-paths.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { ShortName } from '../definition/place-keys.ts';
 import { hasIdAsName } from '../generic/model/collections.ts';
-import { lastId } from '../tables/names.ts';
 import { meantPlace } from '../tables/regions.ts';
 import type { Draft } from './folder-references.ts';
 

@@ -3,6 +3,7 @@
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { type Keys, scalarTextsIn } from '../../../core/value-paths.ts';
 import { holdsHidden } from '../../../core/values/redaction-marks.ts';
 import {
@@ -22,7 +23,6 @@ import { CREATE_LABELS, MODIFIER, type Resource } from '../generic/model/resourc
 import { findResource } from '../generic/model/step-resource.ts';
 import { labelSlip, SHARED_FORMS, type Slip } from '../generic/model/value-forms.ts';
 import { boundsText, type Limits } from '../tables/limits.ts';
-import { lastId } from '../tables/names.ts';
 import { type FieldValue, writesAnew } from './new-values.ts';
 
 interface Excess extends Slip {

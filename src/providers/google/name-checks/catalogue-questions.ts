@@ -2,13 +2,13 @@
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { CatalogueQuestion, NamingStep, Unanswered } from '../../../core/steps/name-checks.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import type { Keys } from '../../../core/value-paths.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { nearestDeclared } from '../../kit/nearest-declared.ts';
 import type { AskedValue, ValueCatalogue } from '../definition/value-catalogues.ts';
 import type { Answer, Reads } from '../read-kit/cached-reads.ts';
-import { lastId } from '../tables/names.ts';
 import { ownNameOf } from './named-resources.ts';
 import { newValuesAt } from './new-values.ts';
 

@@ -1,13 +1,14 @@
 // The resources that a run's steps declare, and the one that a wrong name probably means.
 
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { isKnown, isUnknown, lazily, objectOf, once, textAt, type Value } from '../../../core/values/value.ts';
 import { nearestDeclared, type Suggestion } from '../../kit/nearest-declared.ts';
 import { actionNamed } from '../actions.ts';
 import { BY_PRODUCTS } from '../services/implicitly-created.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { mainName } from '../tables/name-forms.ts';
-import { afterProject, lastId, mayShareProject, projectOf } from '../tables/names.ts';
+import { afterProject, mayShareProject, projectOf } from '../tables/names.ts';
 
 /** Each search compares with all names of the kind, and a plan may have thousands of both. */
 const MOST_COMPARISONS = 100_000;

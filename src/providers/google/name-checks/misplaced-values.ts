@@ -3,6 +3,7 @@
 
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { memberAt } from '../../../core/value-paths.ts';
 import { isUnknown, textAt, type Value } from '../../../core/values/value.ts';
 import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
@@ -10,7 +11,7 @@ import { stepNamedBy } from '../definition/place-keys.ts';
 import { placeIn } from '../generic/input/short-references.ts';
 import { hasIdAsName } from '../generic/model/collections.ts';
 import { collectionsNamedBy, IP_ADDRESS, isPath, type Reference, type Referring } from '../generic/model/references.ts';
-import { isZone, lastId, placeOf, regionOf, relativeName, showPattern } from '../tables/names.ts';
+import { isZone, placeOf, regionOf, relativeName, showPattern } from '../tables/names.ts';
 import { type DeclaredNames, nameOf } from './declared-resources.ts';
 import { namesIn, ownNameOf } from './named-resources.ts';
 

@@ -1,6 +1,7 @@
 // The resources that a step's write names anew: in the fields of the table of references, and as its parent.
 
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { scalarTextsIn } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { isUnknown, objectOf, once, textAt } from '../../../core/values/value.ts';
@@ -9,7 +10,7 @@ import { withProject } from '../generic/input/shorten-references.ts';
 import { meaningOfId } from '../generic/model/reference-forms.ts';
 import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
 import { splitFullName } from '../iam/requests.ts';
-import { lastId, mayBeSame, relativeName } from '../tables/names.ts';
+import { mayBeSame, relativeName } from '../tables/names.ts';
 import type { DeclaredNames } from './declared-resources.ts';
 
 export interface NamedResource {

@@ -9,13 +9,14 @@ import {
 } from '../../../core/policies/catalogue.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { nearest } from '../../../core/text/did-you-mean.ts';
+import { lastId, lastKey } from '../../../core/text/last-part.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
 import { once } from '../../../core/values/value.ts';
 import { ACTIONS, actionOf, CURATED, definitionOf, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
 import { findResource } from '../generic/model/step-resource.ts';
 import { ALLOW_POLICY, ANY_GRANT } from '../services/iam/policies.ts';
-import { kindsOfPath, lastId, singular } from '../tables/names.ts';
+import { kindsOfPath, singular } from '../tables/names.ts';
 import { isStable, serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { defaultOf } from './defaults.ts';
 import { apiKindOf, shapeOfWritten, viewOf } from './resource-view.ts';
@@ -117,16 +118,12 @@ const typesOfService = once((service: string): ReadonlyMap<string, readonly stri
       const own = kindsOfPath(path)[0] ?? '';
       const kind = `${PREFIX}${service}.${own}`;
       add(type.replace(/^Google\w*?V\d+/, ''), kind);
-      add(singular(lastWordOf(own)), kind);
+      add(singular(lastKey(own)), kind);
     }
   for (const kind of WRITTEN.keys())
-    if (kind.startsWith(`${PREFIX}${service}.`) && !isGrant(kind)) add(singular(lastWordOf(kind)), kind);
+    if (kind.startsWith(`${PREFIX}${service}.`) && !isGrant(kind)) add(singular(lastKey(kind)), kind);
   return types;
 });
-
-function lastWordOf(kind: string): string {
-  return kind.slice(kind.lastIndexOf('.') + 1);
-}
 
 function* shapesOf(kind: string): Generator<FieldShape> {
   const written = WRITTEN.get(kind);

@@ -7,6 +7,7 @@ import {
   type KindFields,
   OUTPUT_ONLY,
 } from '../../../core/policies/catalogue.ts';
+import { lastKey } from '../../../core/text/last-part.ts';
 import { type Keys, mapLeaves, memberAt, withValue } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
@@ -52,7 +53,7 @@ function readingOf(known: Default, ifUntold: FieldDefault): FieldDefault | Depen
 }
 
 export function isSetByGoogle(field: Field): boolean {
-  const isBookkeeping = BOOKKEEPING.test(field.path.replace(/.*\./, '')) || OWN_FIELDS.includes(field.path);
+  const isBookkeeping = BOOKKEEPING.test(lastKey(field.path)) || OWN_FIELDS.includes(field.path);
   return !field.isDeclarable || profileOf(field).outputOnly || isBookkeeping;
 }
 

@@ -13,6 +13,7 @@ import {
 } from '../../../core/policies/catalogue.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { camelCase } from '../../../core/text/characters.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { valueAt, withValue } from '../../../core/value-paths.ts';
 import { unknownTest } from '../../../core/values/placeholders.ts';
 import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
@@ -24,7 +25,7 @@ import { ApiKind } from '../generic/model/collections.ts';
 import { carriedName } from '../generic/model/requests.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { findResource } from '../generic/model/step-resource.ts';
-import { lastId, projectOf, regionOf, relativeName } from '../tables/names.ts';
+import { projectOf, regionOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
 import { defaultOf, inBothSpellings, isAlias, withUnspecifiedFilled } from './defaults.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';

@@ -8,6 +8,7 @@ import {
   PREVIEWER,
   WATCHER,
 } from '../../../core/documents/pipeline-access.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { lazily } from '../../../core/values/value.ts';
 import { idOf } from '../names.ts';
 import {
@@ -28,7 +29,6 @@ import {
   WATCHER_ROLES,
   watcherReadsIn,
 } from '../services/pipeline-roles.ts';
-import { lastId } from '../tables/names.ts';
 import { BASE_APIS } from './apis.ts';
 import { hasKnownNeeds, lifetimeNeeds, type StepNeeds, type WriteNeed } from './lifetime-needs.ts';
 import {

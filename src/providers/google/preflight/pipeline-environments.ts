@@ -10,6 +10,7 @@ import {
   warningWithSteps,
 } from '../../../core/documents/pipeline-access.ts';
 import { append } from '../../../core/graph.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { kindOf } from '../actions.ts';
 import { policyResource } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
@@ -43,7 +44,7 @@ export class Pipeline {
     const needs = environments.flatMap((one) => (one.applier === PREVIEWER ? [] : one.needs));
     this.#resourceProjects = projectsOf(needs.filter(declaresWholeResource));
     const organization = bootstrap.organization ?? needs.find(({ guard }) => guard?.requireOrg)?.guard?.requireOrg;
-    this.organization = organization ? `organizations/${organization.replace(/.*\//, '')}` : null;
+    this.organization = organization ? `organizations/${lastId(organization)}` : null;
     const existing = [bootstrap.project, bootstrap.previewProject, ...bootstrap.existingProjects];
     const creations = needs.flatMap(({ place, creation }) =>
       place && creation && !existing.includes(idOf(place)) ? { ...creation, place } : [],

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { lastId } from '../../../core/text/last-part.ts';
 import { type Json, listOf, objectOf, once } from '../../../core/values/value.ts';
 import { RECORDED_DIAGNOSTIC, type Tape } from '../../record-replay.ts';
 import { GENERIC_KINDS } from '../actions.ts';
@@ -6,7 +7,6 @@ import { kindNames } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { listMember } from '../generic/model/requests.ts';
 import { withoutLiveSecrets, withoutNewerTexts } from '../generic/secrets/live-secrets.ts';
-import { lastId } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../transport/client.ts';
 

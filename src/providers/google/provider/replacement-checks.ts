@@ -3,6 +3,7 @@ import { advice, type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/action-spec.ts';
 import { type Assessment, joinAssessments, NO_OBJECTION, obstructed } from '../../../core/steps/write-assessment.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { topField, valueAt } from '../../../core/value-paths.ts';
 import {
   displayObject,
@@ -37,7 +38,7 @@ import { builtInOrigin } from '../inventory/creators.ts';
 import { plainAsset } from '../inventory/neighbouring-resources.ts';
 import type { FailedRead, Reads } from '../read-kit/cached-reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
-import { lastId, relativeName } from '../tables/names.ts';
+import { relativeName } from '../tables/names.ts';
 
 const renaming = (moved: string) =>
   advice`Give the new resource ${ANOTHER_NAME}, and move the ${moved} to it. Until then, keep the old one protected or declared, so that no prune deletes it.`;

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { displayObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target } from '../../read-records.ts';
@@ -11,7 +12,7 @@ import { NO_RULES } from '../generic/model/kind-rules.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
-import { lastId, relativeName } from '../tables/names.ts';
+import { relativeName } from '../tables/names.ts';
 import { successors as ofManager } from './certificatemanager/replacement-conflicts.ts';
 import { successors as ofCompute } from './compute/replacement-conflicts.ts';
 

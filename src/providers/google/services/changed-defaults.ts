@@ -3,12 +3,12 @@
 
 import type { OrphanDanger } from '../../../core/documents/authors-and-unmanaged.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { objectsAt } from '../../../core/value-paths.ts';
 import { type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
 import { ALL_PORTS, containsPorts, containsRange, type Ports } from '../../kit/access-narrowing.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import { named } from '../definition/creator-marks.ts';
-import { lastId } from '../tables/names.ts';
 import { EVERYWHERE, hasNoSource, letsNothingIn, portsIn } from './compute/traffic-rules.ts';
 
 /** Whether a stack or a state has the resource of this name, in the default's own service. */

@@ -1,8 +1,9 @@
 // The resources that Google makes by itself during a step's write. Other steps of that plan may name them already.
 
+import { lastId } from '../../../core/text/last-part.ts';
 import { valueAt } from '../../../core/value-paths.ts';
 import { displayObject, listOf, mapAt, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { lastId, projectOf } from '../tables/names.ts';
+import { projectOf } from '../tables/names.ts';
 
 type NamesOf = (desired: ValueObject) => readonly RegExp[];
 

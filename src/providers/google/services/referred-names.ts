@@ -1,6 +1,7 @@
 // The names behind the references that are no plain paths. Each function is a `nameIn` of the table of references.
 
-import { lastId, projectOf, relativeName } from '../tables/names.ts';
+import { lastId } from '../../../core/text/last-part.ts';
+import { projectOf, relativeName } from '../tables/names.ts';
 
 /** Default accounts and service agents are Google's own, and appear when they are first needed. */
 const OWN_ACCOUNT = /^(?!service-(?:org-|folder-)?\d+@)[a-z][\w-]*@(?!gcp-sa-)([\w-]+)\.iam\.gserviceaccount\.com$/;

@@ -1,9 +1,9 @@
 // The values that the steps of a Terraform import take from outside: from data sources, and from resources that stay.
 
+import { lastId } from '../../../core/text/last-part.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
-import { lastId } from '../tables/names.ts';
 
 export interface Outside {
   /** The imported stack. */

@@ -1,3 +1,4 @@
+import { lastId } from '../../../core/text/last-part.ts';
 import { afterUnknownParts, once } from '../../../core/values/value.ts';
 
 // Relative names (`projects/p/topics/t`) and their patterns, which have `*` for each id.
@@ -133,10 +134,6 @@ export function regionOf(location: string): string {
 /** A name without its last collection and id. */
 export function parentNameOf(name: string): string {
   return name.split('/').slice(0, -2).join('/');
-}
-
-export function lastId(name: string): string {
-  return name.slice(name.lastIndexOf('/') + 1);
 }
 
 /** The alias by which a kind's `uses` names a project. Its name would also match each step's `parent`. */

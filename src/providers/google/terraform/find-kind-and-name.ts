@@ -1,3 +1,4 @@
+import { lastId } from '../../../core/text/last-part.ts';
 import { type JsonObject, mapMembers, once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import {
@@ -9,16 +10,7 @@ import {
   WHY,
 } from '../definition/terraform-attributes.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
-import {
-  idsIn,
-  kindsOfPath,
-  lastId,
-  ownerOf,
-  parentNameOf,
-  relativeName,
-  showPattern,
-  singular,
-} from '../tables/names.ts';
+import { idsIn, kindsOfPath, ownerOf, parentNameOf, relativeName, showPattern, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { definitionOf } from './argument-table.ts';
 import { IDS_AS_NAMES, SERVICES, TYPES } from './service-rules.ts';

@@ -4,6 +4,7 @@ import path from 'node:path';
 import * as z from 'zod/mini';
 import type { Hint } from '../../../core/command-hints.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
 import { parseUrl } from '../../../core/text/urls.ts';
 import {
@@ -155,7 +156,7 @@ export function accountOf(file: CredentialFile | undefined): string | undefined 
 export function signInAgain(file: CredentialFile | undefined): Hint | null {
   if (file?.type === 'authorized_user') return SIGN_IN;
   if (objectOf(file?.['source_credentials'])['type'] !== 'authorized_user') return null;
-  const delegates = listOf(file?.['delegates']).map((name) => String(name).replace(/.*\//, ''));
+  const delegates = listOf(file?.['delegates']).map((name) => lastId(String(name)));
   return signInAs([...delegates, accountOf(file)]);
 }
 

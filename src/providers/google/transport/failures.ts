@@ -1,4 +1,5 @@
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
+import { lastKey } from '../../../core/text/last-part.ts';
 import { isJsonObject, type Json, type JsonObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { ApiFailure, GoogleService } from './client.ts';
 import type { Details, FailureSource } from './failure-details.ts';
@@ -96,7 +97,7 @@ export function reconsidered(failure: ApiFailure, source: FailureSource): ApiFai
 }
 
 function typeOf(entry: JsonObject): string | undefined {
-  return textAt(entry, '@type').split('.').at(-1);
+  return lastKey(textAt(entry, '@type'));
 }
 
 function objectsIn(list: Json | undefined): readonly JsonObject[] {

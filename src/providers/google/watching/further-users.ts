@@ -4,6 +4,7 @@ import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import type { PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
 import { compareText } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import {
   type FoundResource,
   type FurtherUsers,
@@ -26,7 +27,6 @@ import {
   USED_BY_GRANTS,
   USERS_BY_PARENT,
 } from '../services/unmanaged-uses.ts';
-import { lastId } from '../tables/names.ts';
 import { isContents } from './audit-name-index.ts';
 import { grantAsFact } from './live-grants.ts';
 import { type Crowd, failed, joined, type Member, unlistedUsers, usersInParents } from './live-users.ts';

@@ -1,3 +1,4 @@
+import { lastId } from '../../../core/text/last-part.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { type Found, GenericFinder } from '../inventory/generic-finder.ts';
@@ -6,7 +7,6 @@ import { LISTINGS, type ListedKind, type SearchResult } from '../inventory/inven
 import { isOfManager, type SearchQuery } from '../inventory/selection.ts';
 import { mayBeSecret, mayBeStrangersSecret, type SecretTest } from '../inventory/without-secrets.ts';
 import { METADATA_KIND } from '../services/compute/project-metadata.ts';
-import { lastId } from '../tables/names.ts';
 import { auditNamesOf } from './audit-name-index.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
 

@@ -3,6 +3,7 @@
 import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import type { Identified, Placed } from '../../../core/steps/action-spec.ts';
 import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { objectsAt } from '../../../core/value-paths.ts';
 import { type JsonObject, listOf, mapAt, objectOf, onceWeakly, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
@@ -17,7 +18,6 @@ import { idOf } from '../names.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
 import { isInsidePending, knownPlace } from '../read-kit/observations.ts';
 import { bindingUrn, declarableCondition, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
-import { lastId } from '../tables/names.ts';
 import { auditNamesOf } from './audit-name-index.ts';
 
 /** The policy that an authoritative step covers. */

@@ -1,5 +1,7 @@
 // The managed and the left-out resources of a project, as users of its findings. The asset search shows only their names.
+
 import type { Identified } from '../../../core/steps/action-spec.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { lazily, onceWeakly } from '../../../core/values/value.ts';
 import type { FoundResource, LiveUser } from '../../watcher-port.ts';
 import { GENERIC_KINDS } from '../actions.ts';
@@ -12,7 +14,7 @@ import { type Found, listIn } from '../inventory/generic-finder.ts';
 import { resourceNamed } from '../inventory/neighbouring-resources.ts';
 import { type FailedRead, isApiOff } from '../read-kit/cached-reads.ts';
 import { isListedInPart, kindsUsedBy, type USERS_BY_PARENT, USES_NOTHING } from '../services/unmanaged-uses.ts';
-import { lastId, projectOf } from '../tables/names.ts';
+import { projectOf } from '../tables/names.ts';
 import { keyOf } from './owned-index.ts';
 import type { Bystander, ScopeSearch } from './unmanaged.ts';
 import { asFact } from './usage.ts';

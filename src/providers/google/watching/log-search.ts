@@ -1,10 +1,12 @@
 // Google's audit log is slow, and allows 60 calls a minute. So a search asks narrowly, and stops early.
+
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { MOST_AUTHORS } from '../../../core/documents/authors-and-unmanaged.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import type { AuthorQuestion } from '../../watcher-port.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
 import { type ActivityQuery, readActivity, type Wanted } from '../services/logging/activity-log.ts';
-import { afterProject, lastId, ownerOf } from '../tables/names.ts';
+import { afterProject, ownerOf } from '../tables/names.ts';
 import { explains, joinOperations, type Logged, readEntry } from './audit-entries.ts';
 import { auditNamesOf } from './audit-name-index.ts';
 import type { AuditSubject } from './audit-subjects.ts';

@@ -3,13 +3,13 @@
 import { detailText } from '../../../core/diagnostics.ts';
 import type { Reach } from '../../../core/documents/clean-up-cautions.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { listedGrantsOf } from '../iam/policy.ts';
 import { readPolicy } from '../iam/requests.ts';
 import { customPermissions } from '../iam/roles.ts';
 import { preflightRulesOf } from '../preflight/service-rules.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
 import { pointsToProgram, predefinedRoleReaches } from '../services/project-roles.ts';
-import { lastId } from '../tables/names.ts';
 import { subjectOfFact } from './audit-subjects.ts';
 
 export async function findReach(resource: Identified, knownHome: string | undefined, reads: Reads): Promise<Reach> {

@@ -1,7 +1,8 @@
+import { lastId } from '../../../core/text/last-part.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import type { RecentChange } from '../../write-records.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
-import { lastId, relativeName } from '../tables/names.ts';
+import { relativeName } from '../tables/names.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { speaksOfAccess } from '../transport/failure-details.ts';
 

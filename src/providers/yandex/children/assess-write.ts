@@ -12,6 +12,7 @@ import {
   obstructed,
   type Write,
 } from '../../../core/steps/write-assessment.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { displayObject, listAt, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
 import { CHILD_KINDS } from '../actions.ts';
@@ -150,6 +151,6 @@ function wayToNewOwner({ noun }: ChildKind, owner: string, { declaration }: Targ
   const naming = replacedBy.desired['name'] === owner ? [NEW_NAME] : [];
   // One fixed id can't serve all the elements of a loop, or all the uses of a module.
   const isSingle = urn !== null && outermostUse(address) === null && withoutKeys(address) === address;
-  const id = isSingle ? { ...NEW_LOGICAL_ID, value: `${urn.split('/').at(-1)}-2` } : NEW_LOGICAL_ID;
+  const id = isSingle ? { ...NEW_LOGICAL_ID, value: `${lastId(urn)}-2` } : NEW_LOGICAL_ID;
   return advice`To create the new user first, give this step ${stepEdit(...naming, id)}, and make that user the ${noun}'s owner. With pruning on, the same plan deletes the old user.`;
 }

@@ -1,4 +1,5 @@
 // A bucket's ACL in a state: its own `acl` and `grant`, or those of a separate resource.
+import { lastId } from '../../../core/text/last-part.ts';
 import { type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
@@ -39,7 +40,7 @@ function blocksOfAcl(name: string): readonly JsonObject[] | undefined {
 
 function rowsOfBlock(block: JsonObject): readonly AclRow[] {
   const [uri, grantee_id] = [textAt(block, 'uri'), textAt(block, 'id')];
-  const grant_type = GRANT_TYPES.get(uri.replace(/.*\//, ''));
+  const grant_type = GRANT_TYPES.get(lastId(uri));
   if (grant_type === undefined || uri + grantee_id === '') return [];
   return listOf(block['permissions']).map((name) => ({ grant_type, grantee_id, permission: `PERMISSION_${name}` }));
 }

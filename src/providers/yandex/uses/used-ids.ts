@@ -1,5 +1,6 @@
 // Finds the ids that a resource uses in a response of `yc`.
 
+import { lastKey } from '../../../core/text/last-part.ts';
 import { isJsonObject } from '../../../core/values/value.ts';
 import type { UseRules } from '../kind-types.ts';
 
@@ -24,7 +25,7 @@ const ID_PATH = /(^|[._])ids?$|(^|\.)bucket$|^named_service_accounts\./;
 const ID = /^[a-z0-9][a-z0-9.-]{2,62}$/;
 
 function isUse({ noUse }: UseRules, path: string): boolean {
-  const key = path.slice(path.lastIndexOf('.') + 1);
+  const key = lastKey(path);
   return ID_PATH.test(path) && !OWN.includes(path) && !CATALOGUES.test(key) && !noUse?.[path];
 }
 

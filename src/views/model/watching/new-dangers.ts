@@ -1,10 +1,12 @@
 // The news of `orphans`. A known resource shows only its new grants, keys and dangers, and counts the others.
+
 import {
   distinctAuthors,
   type OrphanDanger,
   type UnmanagedEntry,
 } from '../../../core/documents/authors-and-unmanaged.ts';
 import { hasOrphans, type OrphansReport } from '../../../core/documents/reports.ts';
+import { lastId } from '../../../core/text/last-part.ts';
 import { count, escapeText } from '../../text.ts';
 import { authorTexts } from '../authors.ts';
 import { DANGERS } from '../danger-kinds.ts';
@@ -83,7 +85,7 @@ function knownEntry(item: Entry, resource: UnmanagedEntry, now: number): Entry {
     ...(hasOnlyGrants ? [] : authorTexts(resource, now, 'ever')),
   ];
   // A project's URN ends with its id, so its name adds nothing.
-  const aside = resource.urn?.endsWith(`:${resource.name.split('/').at(-1)}`) ? '' : (item.orphan?.aside ?? '');
+  const aside = resource.urn?.endsWith(`:${lastId(resource.name)}`) ? '' : (item.orphan?.aside ?? '');
   const text = [...dangers, ...knownDangers].some(isPublicAccess) ? `${aside} is public`.trimStart() : aside;
   const isFlaggedOnPage = dangers.some(isPublicAccess);
   return {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { lastId } from '../../../../src/core/text/last-part.ts';
 import {
   encodeName,
   fill,
   idsIn,
   kindsOfPath,
-  lastId,
   locationIn,
   ownerOf,
   placeOf,

@@ -2,9 +2,9 @@
 
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { isAtOrBelow, isPosition, itemsAt } from '../../../../core/value-paths.ts';
 import { type Json, objectOf } from '../../../../core/values/value.ts';
-import { lastId } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
 import { alongKeys, fieldAtDotted, isNamedElement, type NamedPath, nameIn, nameKeysOf } from '../model/named-paths.ts';
 import type { Resource } from '../model/resource.ts';

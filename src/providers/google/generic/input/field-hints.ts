@@ -2,6 +2,7 @@
 
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { secondsIn } from '../../../../core/text/durations.ts';
+import { lastKey } from '../../../../core/text/last-part.ts';
 import { isMap, isUnknown, type Value } from '../../../../core/values/value.ts';
 import { optionsOf } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
@@ -21,7 +22,7 @@ function keysOf({ writableKeys: keys }: Field): string {
 
 /** For a value that is no map, in a field that takes one. */
 export function mapHint(value: Value, field: Field): string {
-  const name = field.path.replace(/.*\./, '');
+  const name = lastKey(field.path);
   if (field.type === 'map') {
     const entry = field.at('*');
     if (entry.type !== 'object') return `write ${name}: { <key>: <value> }`;
@@ -101,7 +102,7 @@ export function longerNameHint(key: string, { writableKeys }: Field): string | n
 export function pairHint(key: string, field: Field): string | null {
   const isPairs = ({ type, item }: Field) => type === 'list' && item.keys.toSorted().join() === 'key,value';
   if (!field.has('items') || !isPairs(field.at('items'))) return null;
-  return `write each entry as a pair: ${field.path.replace(/.*\./, '')}: { items: [{ key: ${key}, value: ... }] }`;
+  return `write each entry as a pair: ${lastKey(field.path)}: { items: [{ key: ${key}, value: ... }] }`;
 }
 
 export function durationHint(text: string): string | null {

@@ -1,12 +1,13 @@
 import type { Code } from '../../../../core/diagnostics.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { display, isKnown, isMap, omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, missingKey, scalar } from '../../../kit/inputs.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';
 import { bareProject } from '../../names.ts';
-import { lastId, relativeName, showPattern } from '../../tables/names.ts';
+import { relativeName, showPattern } from '../../tables/names.ts';
 import { type ApiKind, type Collection, mayOmitName, optionsOf } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import { namingOf } from '../model/name-templates.ts';

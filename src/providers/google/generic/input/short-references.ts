@@ -1,11 +1,12 @@
 // Completes the short names in the fields that refer to other resources, such as `network: web`.
 
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { lastField, withValue } from '../../../../core/value-paths.ts';
 import { isUnknown, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
-import { isZone, lastId, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
+import { isZone, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
 import { type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
 import { type Referring, referringValues } from '../model/references.ts';

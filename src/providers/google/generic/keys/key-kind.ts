@@ -1,7 +1,8 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import type { JsonObject, ValueObject } from '../../../../core/values/value.ts';
 import type { BuiltKind, Rules } from '../model/kind-rules.ts';
 import type { Resource } from '../model/resource.ts';
-import { isLogicalId, logicalIdIn, withLogicalId } from './logical-id.ts';
+import { isLogicalId, withLogicalId } from './logical-id.ts';
 import { plannedRequests } from './requests.ts';
 
 /**
@@ -9,13 +10,13 @@ import { plannedRequests } from './requests.ts';
  */
 export function takingLogicalIds(built: BuiltKind): Partial<BuiltKind> {
   const hasLogicalId = (urn: string, desired: JsonObject) =>
-    !('name' in desired) && withLogicalId(built.urn(desired), logicalIdIn(urn)) === urn;
+    !('name' in desired) && withLogicalId(built.urn(desired), lastId(urn)) === urn;
   return {
     fromForeign: (urn, desired) => (hasLogicalId(urn, desired) ? { urn, desired } : built.fromForeign(urn, desired)),
     removal: (desired, urn) => {
       const step = built.removal?.(desired, urn) ?? {};
-      const needsId = hasLogicalId(urn, desired) && urn !== built.urn(desired) && isLogicalId(logicalIdIn(urn));
-      return needsId ? { ...step, tool: { ...step.tool, logical_id: logicalIdIn(urn) } } : step;
+      const needsId = hasLogicalId(urn, desired) && urn !== built.urn(desired) && isLogicalId(lastId(urn));
+      return needsId ? { ...step, tool: { ...step.tool, logical_id: lastId(urn) } } : step;
     },
     takesLogicalId: true,
   };

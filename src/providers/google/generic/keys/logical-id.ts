@@ -1,14 +1,8 @@
-import { lastId } from '../../tables/names.ts';
-
 // The URN of a key that Google names ends in a logical id, or else in a digest of the declared fields.
 
 /** Whether a step may have this `logical_id`. */
 export function isLogicalId(text: string): boolean {
   return /^[\w.-]+$/.test(text);
-}
-
-export function logicalIdIn(urn: string): string {
-  return lastId(urn);
 }
 
 export function withLogicalId(urnByFields: string | null, id: string | undefined): string | null {

@@ -1,12 +1,13 @@
 // Google names most keys itself, and a key has no label. So the log says which keys are a step's own.
+
 import { advice, infra } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { KeyMemory } from '../../../../core/log/facts.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type Json, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../read-records.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
-import { logicalIdIn } from './logical-id.ts';
 import { isSameKey, namesOf, unlikeNew } from './read.ts';
 
 /** A key that Google created more than this long before or after the intent may be somebody else's. */
@@ -58,8 +59,8 @@ function byFields(resource: Resource, target: Target, alike: readonly Live[]): O
   const { declaration, interrupted, deletedId, urnsOf } = target;
   const makesOwn = declaration.storedBy !== undefined || interrupted?.fact?.memory?.keys !== undefined;
   if (makesOwn || deletedId !== undefined || resource.key.length === 0) return { id: null };
-  const ownId = declaration.logicalId ?? logicalIdIn(declaration.urn ?? resource.urn ?? '');
-  const free = alike.filter(({ name }) => (urnsOf?.(name) ?? []).every((urn) => logicalIdIn(urn) === ownId));
+  const ownId = declaration.logicalId ?? lastId(declaration.urn ?? resource.urn ?? '');
+  const free = alike.filter(({ name }) => (urnsOf?.(name) ?? []).every((urn) => lastId(urn) === ownId));
   return free.length > 1 ? ambiguous(resource, free) : { id: free[0]?.name ?? null };
 }
 

@@ -1,6 +1,6 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type Json, type JsonObject, jsonEquals, textAt } from '../../../../core/values/value.ts';
 import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
-import { lastId } from '../../tables/names.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { isGone, listResources, lookUp } from '../read/observe.ts';

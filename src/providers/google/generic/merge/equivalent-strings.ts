@@ -1,9 +1,10 @@
 import { isCutIntoStrings } from '../../../../core/changes/cut-strings.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { secondsIn } from '../../../../core/text/durations.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json, objectOf, orNull } from '../../../../core/values/value.ts';
-import { lastId, relativeName } from '../../tables/names.ts';
+import { relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
 import type { MergeInput } from './field-node.ts';
 

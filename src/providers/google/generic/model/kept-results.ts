@@ -2,8 +2,9 @@
 
 import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import type { UntouchedResult } from '../../../../core/steps/action-spec.ts';
+import { lastId, lastKey } from '../../../../core/text/last-part.ts';
 import { isAtOrBelow, isRelated } from '../../../../core/value-paths.ts';
-import { lastId, pieceName } from '../../tables/names.ts';
+import { pieceName } from '../../tables/names.ts';
 import { fieldsAlong } from '../secrets/live-secrets.ts';
 import type { Field } from './field.ts';
 import { isBookkeeping, profileOf, rivalsOf, spellingsOf, TOP_IDS, TOP_TIMES } from './profile.ts';
@@ -53,7 +54,7 @@ function sourcesOf({ rules, schema }: Resource, fields: readonly Field[]): reado
   const rivals = fields.flatMap((field, depth) => {
     const holder = fields[depth - 1] ?? schema;
     if (holder.type !== 'object') return [];
-    const key = field.path.slice(field.path.lastIndexOf('.') + 1);
+    const key = lastKey(field.path);
     return [...rivalsOf(holder, key), ...holder.alternativesTo(key)].map((other) => holder.at(other).path);
   });
   const spellings = spellingsOf(rules).flatMap(({ older, newer }) =>

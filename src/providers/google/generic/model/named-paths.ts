@@ -5,6 +5,7 @@
 //
 // A walk through a resource starts with all of them, and narrows them with `inElement` whenever it enters an element.
 
+import { lastKey } from '../../../../core/text/last-part.ts';
 import {
   elementAtEnd,
   elementsOn,
@@ -51,7 +52,7 @@ function hasElement(entry: string, schema: Field): boolean {
 
 /** The field at a dotted path, which may lead through lists. */
 export function fieldAtDotted(path: string, schema: Field): Field {
-  return holderOf(path, schema).at(path.slice(path.lastIndexOf('.') + 1));
+  return holderOf(path, schema).at(lastKey(path));
 }
 
 function holderOf(path: string, schema: Field): Field {

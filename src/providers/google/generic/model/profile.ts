@@ -1,5 +1,7 @@
 // A field's profile: its rows in the tables of fields, and behind them the generated tables.
+
 import { fingerprint, isEmptyMark } from '../../../../core/changes/baseline.ts';
+import { lastKey } from '../../../../core/text/last-part.ts';
 import { mapLeaves, memberAt } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, onceWeakly } from '../../../../core/values/value.ts';
 import {
@@ -130,7 +132,6 @@ export const spellingsOf = onceWeakly((rules: Rules): readonly { older: string; 
   rowsOf(rules).flatMap(({ path, facts: { newer } }) => (newer === undefined ? [] : { older: path, newer })),
 );
 
-const lastKey = (path: string) => path.slice(path.lastIndexOf('.') + 1);
 const rowsByLastKey = onceWeakly((rules: Rules) => Map.groupBy(rowsOf(rules), ({ path }) => lastKey(path)));
 
 /** For each fact, the first row that has it. */

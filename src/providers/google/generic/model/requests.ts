@@ -1,4 +1,5 @@
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import {
   display,
@@ -12,7 +13,7 @@ import {
   scalarText,
 } from '../../../../core/values/value.ts';
 import { hostOf } from '../../tables/conventions.ts';
-import { encodeName, fill, lastId, relativeName } from '../../tables/names.ts';
+import { encodeName, fill, relativeName } from '../../tables/names.ts';
 import { type CollectionTable, type Method, mergePatch } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { isUnspecified } from '../merge/scalars.ts';

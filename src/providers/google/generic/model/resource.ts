@@ -1,4 +1,5 @@
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { textsIn, topField, valueAt } from '../../../../core/value-paths.ts';
 import {
   canonicalJson,
@@ -17,7 +18,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { nameForms } from '../../tables/name-forms.ts';
-import { idsIn, lastId, projectOf, relativeName } from '../../tables/names.ts';
+import { idsIn, projectOf, relativeName } from '../../tables/names.ts';
 import { type ApiKind, type Collection, isFoundByFact } from './collections.ts';
 import { Field } from './field.ts';
 import type { Rules } from './kind-rules.ts';

@@ -1,9 +1,10 @@
 // The forms of values that Google's API descriptions give only as strings.
+
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { formatAddress, parseCidr } from '../../../../core/values/cidr.ts';
 import { once, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { SharedForm } from '../../tables/limits.ts';
-import { lastId } from '../../tables/names.ts';
 
 /** A value that was probably meant otherwise. `detail` names no field, so that steps with the same slip share it. */
 export interface Slip {
@@ -17,7 +18,7 @@ export type ValueForm = (text: string) => Slip | null;
 export const TIME_ZONE: ValueForm = once((text) => {
   const names = Intl.supportedValuesOf('timeZone');
   if ([...names, 'UTC', 'Etc/UTC'].includes(text) || isOtherName(text)) return null;
-  const city = `/${text.replace(/.*\//, '').replaceAll(' ', '_')}`.toLowerCase();
+  const city = `/${lastId(text).replaceAll(' ', '_')}`.toLowerCase();
   const hint = didYouMean(names.find((name) => name.toLowerCase().endsWith(city)) ?? text, names);
   return {
     detail: `${JSON.stringify(text)} is not a time zone of the tz database.`,

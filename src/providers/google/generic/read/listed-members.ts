@@ -2,10 +2,11 @@
 // list field of the resource. `listCalls` writes them like any list that has its own methods.
 
 import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../read-records.ts';
 import { type Answer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
-import { afterProject, lastId } from '../../tables/names.ts';
+import { afterProject } from '../../tables/names.ts';
 import type { MergeHistory } from '../merge/comparison.ts';
 import { type Live, ownWrite } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';

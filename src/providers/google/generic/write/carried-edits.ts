@@ -2,6 +2,7 @@
 
 import { type EditEvidence, Finder, type Means } from '../../../../core/changes/edit-evidence.ts';
 import type { InputEdit } from '../../../../core/changes/edits-since-apply.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import {
   anchoredPath,
   eachLeaf,
@@ -13,7 +14,6 @@ import {
 } from '../../../../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, jsonEquals, lazily, listOf, objectOf } from '../../../../core/values/value.ts';
-import { lastId } from '../../tables/names.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISING, REVISION, type Resource } from '../model/resource.ts';
 import { type Decided, editToSend } from './edit.ts';

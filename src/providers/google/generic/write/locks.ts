@@ -1,3 +1,4 @@
+import { lastKey } from '../../../../core/text/last-part.ts';
 import { mainName } from '../../tables/name-forms.ts';
 import type { Resource } from '../model/resource.ts';
 
@@ -6,7 +7,7 @@ export function lockOf(resource: Resource): string | null {
   const { service, kind } = resource.collection;
   const lock = resource.rules.lock;
   if (lock === undefined) return resource.rules.naming.part === undefined ? null : `${service}:${resource.parent}`;
-  const name = `${service}:${lock.with ?? kind.split('.').at(-1)}`;
+  const name = `${service}:${lock.with ?? lastKey(kind)}`;
   return lock.per === 'run' ? name : `${name}:${scopeOf(resource, lock.per)}`;
 }
 

@@ -4,6 +4,7 @@ import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { isOtherMark } from '../../../../core/steps/creation-mark.ts';
 import { failureOf } from '../../../../core/steps/readiness.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type Keys, memberAt } from '../../../../core/value-paths.ts';
 import { displayObject, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
@@ -12,7 +13,6 @@ import type { Creation, WriteOperation, WriteResult } from '../../../write-recor
 import type { Writing } from '../../definition/define-resource.ts';
 import { mayBeOfLostCreate } from '../../read-kit/creation-time.ts';
 import { LOOKS_MS } from '../../read-kit/observations.ts';
-import { lastId } from '../../tables/names.ts';
 import { isNotFound, type Unfinished } from '../../transport/operations.ts';
 import { scrubRefusal } from '../../transport/scrub-error-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../write-kit/results.ts';

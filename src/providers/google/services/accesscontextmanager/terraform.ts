@@ -1,5 +1,5 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { addedToBy, named, type TerraformRules, within } from '../../definition/terraform-rules.ts';
-import { lastId } from '../../tables/names.ts';
 import { ELEMENT_TYPES, PARENT_LISTS, withoutElements } from './terraform-elements.ts';
 
 const ACCESS = 'accesscontextmanager.accessPolicies';

@@ -1,5 +1,6 @@
 // Several of Terraform's types write a dataset's `access`, and the dataset's own state shows the entries of all.
 
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
@@ -16,7 +17,6 @@ import {
 import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import type { PolicyShare, TerraformRules, WrittenType } from '../../definition/terraform-rules.ts';
 import { readPolicy } from '../../iam/requests.ts';
-import { lastId } from '../../tables/names.ts';
 import { entriesOfSteps, grantOfEntry, HOST, iamRole, isDefaultGroup, memberOn } from './dataset-access.ts';
 
 const DATASET = 'projects/{project_id}/datasets/{dataset_id}';

@@ -3,10 +3,11 @@
 import { onRealCloud } from '../../../../core/command-hints.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { NO_OBJECTION, obstructed } from '../../../../core/steps/write-assessment.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { BuiltKind } from '../../generic/model/kind-rules.ts';
 import { type ListAnswer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
-import { encodeName, idsIn, lastId } from '../../tables/names.ts';
+import { encodeName, idsIn } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 const VERSION_NAME = 'projects/*/locations/*/keyRings/*/cryptoKeys/*/cryptoKeyVersions/*';

@@ -1,10 +1,11 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../definition/terraform-attributes.ts';
 import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { importedByName, plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
 import { bareProject, idOf } from '../../names.ts';
-import { encodeName, lastId } from '../../tables/names.ts';
+import { encodeName } from '../../tables/names.ts';
 import { billingAccount } from '../cloudbilling/terraform.ts';
 
 /** The counterpart of the data source `google_project`. */

@@ -1,9 +1,10 @@
 // The marks of Compute's resources that a pattern can't express.
+import { lastId } from '../../../../core/text/last-part.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { listOf, objectOf, onceWeakly, textAt } from '../../../../core/values/value.ts';
 import type { Asset } from '../../definition/audit-names.ts';
 import type { Surroundings } from '../../definition/creator-marks.ts';
-import { encodeName, lastId, relativeName } from '../../tables/names.ts';
+import { encodeName, relativeName } from '../../tables/names.ts';
 
 const inProject = (link: string) => relativeName(link).split('/').slice(2).join('/');
 

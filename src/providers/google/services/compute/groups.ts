@@ -1,5 +1,6 @@
 // Unmanaged instance groups and network endpoint groups. The API tables say how their members are listed and written.
 
+import { lastId } from '../../../../core/text/last-part.ts';
 import {
   isMap,
   isUnknown,
@@ -15,7 +16,6 @@ import { VARIES } from '../../definition/field-facts.ts';
 import type { MemberClash } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
-import { lastId } from '../../tables/names.ts';
 import { usersAmong } from './resource-users.ts';
 
 const instanceGroup = refine('compute.instanceGroups', {

@@ -1,12 +1,13 @@
 // What the disks of a machine or a template need in a request.
 
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
 import { type CallsFor, elementAt, type FieldEdit, type MethodCall } from '../../generic/model/calls.ts';
 import type { Completion, ForeseenRefusal, Same } from '../../generic/model/kind-rules.ts';
-import { lastId, locationIn } from '../../tables/names.ts';
+import { locationIn } from '../../tables/names.ts';
 
 const disksOf = (holder: JsonObject) => listOf(holder['disks']).map(objectOf);
 const isLocalSsd = (disk: JsonObject) => disk['type'] === 'SCRATCH';

@@ -1,7 +1,7 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { CallsFor, MethodCall } from '../../generic/model/calls.ts';
 import type { ForeseenRefusal } from '../../generic/model/kind-rules.ts';
-import { lastId } from '../../tables/names.ts';
 
 const ANY_PLATFORM = 'Automatic';
 

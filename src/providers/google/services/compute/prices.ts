@@ -11,7 +11,7 @@ import {
   type Units,
   unlisted,
 } from '../../../../core/prices/formula.ts';
-import { lastId } from '../../tables/names.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { defaultDiskType, diskParts, hardwareParts, LOCAL_SSD_GIB, licenceUnits } from './machine-prices.ts';
 
 const GIB = 2 ** 30;

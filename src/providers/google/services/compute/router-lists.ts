@@ -1,5 +1,6 @@
 // A router's step may declare elements of its lists, and so may steps of their own.
 
+import { lastId } from '../../../../core/text/last-part.ts';
 import {
   displayObject,
   isJsonObject,
@@ -12,7 +13,7 @@ import {
 import { withEvidence } from '../../../kit/amend-evidence.ts';
 import type { Target } from '../../../read-records.ts';
 import type { BackLink, BuiltKind } from '../../generic/model/kind-rules.ts';
-import { lastId, relativeName } from '../../tables/names.ts';
+import { relativeName } from '../../tables/names.ts';
 
 /** A tunnel or an attachment needs its router, so the router can't wait for it. */
 const NEEDS_ROUTER = /(^|\/)(vpnTunnels|interconnectAttachments)\/[^/]+$/;

@@ -1,9 +1,9 @@
 // Terraform's types that write one element of another resource's list.
+import { lastId } from '../../../../core/text/last-part.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, listOf, memberOf, objectOf, omit } from '../../../../core/values/value.ts';
 import type { Attributes } from '../../definition/terraform-attributes.ts';
 import type { Joining, ListWriter, ParentListRule } from '../../definition/terraform-rules.ts';
-import { lastId } from '../../tables/names.ts';
 import { isDefaultRule } from './security-policy.ts';
 
 const ruleOfPolicy = (holder: string, list: string): Joining => ({

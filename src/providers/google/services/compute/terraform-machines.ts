@@ -1,3 +1,4 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
@@ -14,7 +15,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import { answered } from '../../definition/terraform-live-reads.ts';
 import { type LiveRead, type TypeRule, withoutUsual } from '../../definition/terraform-rules.ts';
-import { encodeName, lastId, relativeName } from '../../tables/names.ts';
+import { encodeName, relativeName } from '../../tables/names.ts';
 
 const SHARED_NAMES = {
   kms_key_self_link: 'kmsKeyName',

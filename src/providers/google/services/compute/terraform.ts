@@ -1,3 +1,4 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type JsonObject, omit } from '../../../../core/values/value.ts';
 import { type Attribute, type Block, blocksOf, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
 import {
@@ -9,7 +10,6 @@ import {
   within,
   withoutUsual,
 } from '../../definition/terraform-rules.ts';
-import { lastId } from '../../tables/names.ts';
 import { IMPORTS } from './terraform-imports.ts';
 import { JOININGS, PARENT_LISTS } from './terraform-lists.ts';
 import { MACHINE, TEMPLATE, withDisksAsCreated, withoutEphemeralAddresses } from './terraform-machines.ts';

@@ -1,8 +1,9 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type AskedValue, at, placeOf, type ValueCatalogue } from '../../definition/value-catalogues.ts';
 import { withProject } from '../../generic/input/shorten-references.ts';
 import { nameSegments } from '../../names.ts';
-import { isZone, lastId, projectOf, relativeName } from '../../tables/names.ts';
+import { isZone, projectOf, relativeName } from '../../tables/names.ts';
 
 const imageOf = ({ value, own }: AskedValue) => withProject(relativeName(value), own);
 const sizeKeyOf = (holder: ValueObject) => ['diskSizeGb', 'sizeGb'].find((key) => Number(holder[key]) > 0);

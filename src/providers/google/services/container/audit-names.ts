@@ -1,7 +1,7 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { listOf, objectOf } from '../../../../core/values/value.ts';
 import type { AuditNames } from '../../definition/audit-names.ts';
 import { mainName } from '../../tables/name-forms.ts';
-import { lastId } from '../../tables/names.ts';
 
 const withLocations = (name: string) => mainName('container', name);
 

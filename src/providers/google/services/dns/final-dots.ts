@@ -1,10 +1,10 @@
 // Cloud DNS refuses a name without its final dot. A record that takes another's place would fail after the old one is
 // deleted, so this is an error for every endpoint.
+import { lastId } from '../../../../core/text/last-part.ts';
 import { eachLeafBelow } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { display, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type InputPath, type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { lastId } from '../../tables/names.ts';
 
 /** The values of these types end in a host name. */
 const WITH_TARGET = /^(ALIAS|CNAME|MX|NS|PTR|SRV)$/;

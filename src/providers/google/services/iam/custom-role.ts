@@ -1,11 +1,11 @@
 import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { displayObject, listOf, textAt } from '../../../../core/values/value.ts';
 import { isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { setsPolicies } from '../../iam/broad-roles.ts';
-import { lastId } from '../../tables/names.ts';
 
 /** A disabled role gives nothing, so enabling it gives all its permissions. */
 const GAINED_PERMISSIONS = wideningOfWhole((had, has) => {

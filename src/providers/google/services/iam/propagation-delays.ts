@@ -1,5 +1,5 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { splitFullName } from '../../iam/requests.ts';
-import { lastId } from '../../tables/names.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import { deniedPermission, speaksOfAccess } from '../../transport/failure-details.ts';
 import { namesAgent } from '../../transport/service-failures.ts';

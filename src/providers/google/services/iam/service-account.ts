@@ -1,5 +1,6 @@
 import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
@@ -8,7 +9,6 @@ import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../read-kit/cached-reads.ts';
-import { lastId } from '../../tables/names.ts';
 import { withLostRoles } from './account-roles.ts';
 
 const emailOf = (desired: ValueObject) => lastId(textAt(desired, 'name'));

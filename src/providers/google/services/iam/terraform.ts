@@ -1,7 +1,7 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { importedByContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
-import { lastId } from '../../tables/names.ts';
 
 const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
 

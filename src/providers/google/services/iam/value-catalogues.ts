@@ -1,7 +1,7 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { textAt } from '../../../../core/values/value.ts';
 import { at, type ValueCatalogue } from '../../definition/value-catalogues.ts';
 import { isPredefinedRole, predefinedRoles } from '../../iam/roles.ts';
-import { lastId } from '../../tables/names.ts';
 
 export const catalogue: ValueCatalogue = {
   fields: { binding: ['role'], 'bigquery.datasets': ['access.role'] },

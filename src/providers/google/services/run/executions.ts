@@ -2,12 +2,12 @@
 
 import { detailText } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { objectsAt } from '../../../../core/value-paths.ts';
 import { isKnown, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { ExecutionRule } from '../../generic/model/kind-rules.ts';
 import type { Answer } from '../../read-kit/cached-reads.ts';
-import { lastId } from '../../tables/names.ts';
 
 type Progress = 'running' | 'failed' | 'succeeded';
 

@@ -2,12 +2,12 @@
 
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { NamingStep } from '../../../../core/steps/name-checks.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { displayObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { stepDiagnostic } from '../../../kit/linking.ts';
 import type { DeclaredSteps } from '../../definition/plan-warnings.ts';
 import { nameOf } from '../../definition/refused-combinations.ts';
-import { lastId } from '../../tables/names.ts';
 
 const isShipped = ({ step }: NamingStep) => step.module?.isShipped === true;
 

@@ -1,8 +1,8 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { objectsAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Revisions } from '../../definition/define-resource.ts';
 import type { WaitingRule } from '../../generic/model/kind-rules.ts';
-import { lastId } from '../../tables/names.ts';
 
 /** Cloud Run stores a change at once, and serves the last good revision until the new one works. So do functions. */
 export const REVISIONS: Revisions = {

@@ -2,6 +2,7 @@
 
 import { REMADE_VERSION } from '../../../../core/changes/differences.ts';
 import type { MissesVersion } from '../../../../core/steps/catalogue.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import {
   displayObject,
   isKnown,
@@ -13,7 +14,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { lastId, projectOf } from '../../tables/names.ts';
+import { projectOf } from '../../tables/names.ts';
 import { pinsEarlier } from '../run/revisions.ts';
 
 /** The secrets that a resource names, each with its `secret` and `version`. */

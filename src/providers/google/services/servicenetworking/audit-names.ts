@@ -1,7 +1,7 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { textAt } from '../../../../core/values/value.ts';
 import type { AuditNames } from '../../definition/audit-names.ts';
 import { mapAnswer } from '../../read-kit/cached-reads.ts';
-import { lastId } from '../../tables/names.ts';
 import { listConnections, PRIVATE_ACCESS, TYPE, URN } from './private-connection.ts';
 
 const { api } = PRIVATE_ACCESS;

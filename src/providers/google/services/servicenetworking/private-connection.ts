@@ -1,5 +1,6 @@
 import { sentence } from '../../../../core/command-hints.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import {
   display,
   displayObject,
@@ -24,7 +25,7 @@ import { numberedName } from '../../generic/read/project-number-lookups.ts';
 import { projectUrn, segment } from '../../names.ts';
 import type { ListAnswer, Reads } from '../../read-kit/cached-reads.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../read-kit/observations.ts';
-import { encodeName, lastId, projectOf, relativeName } from '../../tables/names.ts';
+import { encodeName, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { lockedNetworks } from '../compute/network-lock.ts';
 

@@ -1,11 +1,12 @@
 import { advice, onRealCloud } from '../../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import { heldByCloud, type Occupant, occupiedBy } from '../../../../core/steps/blocking-contents.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { textAt } from '../../../../core/values/value.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { segment } from '../../names.ts';
 import { type Reads, valueOr } from '../../read-kit/cached-reads.ts';
-import { lastId, projectOf } from '../../tables/names.ts';
+import { projectOf } from '../../tables/names.ts';
 import { commandLine, safeId } from '../../transport/gcloud-command.ts';
 import { freshReads } from '../../write-kit/send.ts';
 

@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write-assessment.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { isMap, type JsonObject, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { Target } from '../../../read-records.ts';
 import {
@@ -25,7 +26,6 @@ import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../../de
 import { segment } from '../../names.ts';
 import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../../read-kit/cached-reads.ts';
 import { ABSENT, found, isInsidePending, unreadable } from '../../read-kit/observations.ts';
-import { lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 const SERVICE = resultShape(['name', 'parent', 'state'], ['config']);

@@ -1,6 +1,6 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { objectOf, textAt } from '../../../../core/values/value.ts';
 import type { AuditEntry, AuditNames } from '../../definition/audit-names.ts';
-import { lastId } from '../../tables/names.ts';
 
 export const auditNames: AuditNames = {
   loggedAs: 'cloudsql',

@@ -1,3 +1,4 @@
+import { lastId } from '../../../../core/text/last-part.ts';
 import { type Block, isEmpty } from '../../definition/terraform-attributes.ts';
 import {
   named,
@@ -6,7 +7,6 @@ import {
   type TypeRule,
   within,
 } from '../../definition/terraform-rules.ts';
-import { lastId } from '../../tables/names.ts';
 
 /** An entry repeats its bucket. */
 const ACL: TypeRule = { reshape: { '': (entry, { bucket = null }) => ({ ...entry, bucket }) } };

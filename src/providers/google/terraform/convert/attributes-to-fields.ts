@@ -1,5 +1,6 @@
 import { holdsNamedValues } from '../../../../core/secrets/env-and-header-values.ts';
 import { PAIR_VALUE } from '../../../../core/secrets/secret-words.ts';
+import { lastKey } from '../../../../core/text/last-part.ts';
 import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -251,7 +252,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
    */
   function mayBeMeant(block: Block, value: Attribute, field: Field, parent: Field): boolean {
     if (attributes.hasConfiguration || !field.hasPresence || field.type === 'object') return false;
-    const rivals = parent.alternativesTo(field.path.replace(/.*\./, '')).map(folded);
+    const rivals = parent.alternativesTo(lastKey(field.path)).map(folded);
     if (Object.keys(block).some((key) => rivals.includes(folded(key)) && !isEmpty(block[key]))) return false;
     const { sameAsNoValue } = terraformRulesOf(located.collection.service);
     const setting = `${field.path}=${value}`;

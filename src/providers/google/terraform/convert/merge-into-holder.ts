@@ -1,10 +1,10 @@
 // Some of Terraform's resources are elements of a list that their holder's step writes, such as the rules of a security
 // policy. Such a part joins its holder: it becomes one more block of the holder's attributes, and shares its step.
 
+import { lastId } from '../../../../core/text/last-part.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { type Block, isBlock, itemsOf } from '../../definition/terraform-attributes.ts';
 import type { Joining } from '../../definition/terraform-rules.ts';
-import { lastId } from '../../tables/names.ts';
 import { JOININGS } from '../service-rules.ts';
 
 export function joiningOf({ type, isData }: Instance): Joining | undefined {

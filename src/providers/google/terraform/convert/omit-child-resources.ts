@@ -1,12 +1,13 @@
 // Google shows some of Terraform's resources as parts of another one, such as the rules of a security policy. If such a
 // part gets no step, its holder's step leaves it out, so that Terraform may go on managing it.
 
+import { lastId } from '../../../../core/text/last-part.ts';
 import { eachLeaf } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import type { TranslatedStep } from '../../definition/terraform-attributes.ts';
 import { iamRole } from '../../services/bigquery/dataset-access.ts';
-import { lastId, singular } from '../../tables/names.ts';
+import { singular } from '../../tables/names.ts';
 import { folded } from '../find-kind-and-name.ts';
 import { PARTS } from '../service-rules.ts';
 import type { Translated } from './references.ts';

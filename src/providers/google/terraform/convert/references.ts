@@ -1,6 +1,7 @@
 import { expression } from '../../../../core/documents/terraform-import.ts';
 import type { StoredFields } from '../../../../core/documents/terraform-records.ts';
 import { append, closureOf } from '../../../../core/graph.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import {
   isJsonObject,
   type Json,
@@ -13,7 +14,7 @@ import {
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { type Attributes, LATE, late, type TranslatedStep } from '../../definition/terraform-attributes.ts';
 import { IAM_TYPE } from '../../services/iam/terraform-grants.ts';
-import { lastId, projectOf } from '../../tables/names.ts';
+import { projectOf } from '../../tables/names.ts';
 import { GIVEN_IDS, NAME_PREFIXES, NAMED_WITH_HOST, TYPES, terraformRulesOf, WRITTEN_TYPES } from '../service-rules.ts';
 import { givenAccounts } from './google-service-accounts.ts';
 

@@ -1,6 +1,8 @@
 // Finds a resource whose values can't be converted, so that `drift` can still tell whether it exists.
+
 import type { Identity, RecordedResource } from '../../../../core/documents/terraform-records.ts';
 import type { Identified } from '../../../../core/steps/action-spec.ts';
+import { lastId } from '../../../../core/text/last-part.ts';
 import { textsIn } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
@@ -12,7 +14,6 @@ import {
   type TranslatedStep,
   unlessUntranslatable,
 } from '../../definition/terraform-attributes.ts';
-import { lastId } from '../../tables/names.ts';
 import { joiningOf } from '../convert/merge-into-holder.ts';
 import { withPartsOfId } from '../convert/read-attributes.ts';
 import { draftsOf, isGeneric, withSecretsHidden } from '../convert/resource-to-steps.ts';

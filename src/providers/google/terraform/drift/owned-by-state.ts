@@ -1,8 +1,10 @@
 // Which of Google's resources a state owns. Only their names count, so a resource is owned even if its values can't be
 // converted.
+
 import { distinctBy } from '../../../../core/distinct.ts';
 import type { ForeignClaims } from '../../../../core/documents/inventory.ts';
 import type { Identified } from '../../../../core/steps/action-spec.ts';
+import { lastKey } from '../../../../core/text/last-part.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
@@ -90,7 +92,7 @@ function innerOf({ resourceId }: Identified, instance: Instance): readonly Ident
   if (inner === undefined) return [];
   return objectsIn(instance.values[inner.block]).map((block) => {
     const id = relativeName(String(block[inner.id]));
-    const name = id.includes('/') ? id : `${resourceId}/${inner.kind.replace(/.*\./, '')}/${id}`;
+    const name = id.includes('/') ? id : `${resourceId}/${lastKey(inner.kind)}/${id}`;
     return { resourceType: inner.kind, urn: urnOf(inner.kind, name), lastDesired: { name }, resourceId: name };
   });
 }
