@@ -1,6 +1,6 @@
 // Builds the log's rows for stacks that are joined by `needs`. apply/publish-outputs.ts writes them.
 import { CHANGE_TRAITS, isHeldChange, isPending } from '../core/documents/plan.ts';
-import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
+import { allClaims, type Owned, stackName } from '../core/log/fold.ts';
 import {
   appliedWith,
   type NeedsRow,
@@ -106,7 +106,7 @@ export function needsRows(run: JoinedRun, rows: Rows, isDone: (step: StepRun) =>
   return dependants.flatMap(({ stack, needs }) => {
     const isUpToDate = isConverging(prepared) && isApplied(run, byStack.get(stack) ?? [], isDone);
     if (!isUpToDate && ![...steps.values()].some((step) => step.stack === stack && isPending(step))) return [];
-    const claims = () => [...ownership.model.owned.values()].flatMap(claimsOn).filter((one) => one.stack === stack);
+    const claims = () => allClaims(ownership.model).filter((one) => one.stack === stack);
     return needs.flatMap((needed) => {
       const { outputs = {}, resources = {} } = publishedBy(rows, needed) ?? {};
       const newest: NeedsRow = { type: 'stack.needs', stack, needed, outputs, resources };

@@ -6,7 +6,7 @@ import type { Access, AccessReport } from '../core/documents/access-report.ts';
 import { type FoundGrants, type UncoveredGrant, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf, NO_LOG } from '../core/documents/unchecked-reasons.ts';
 import { compareText } from '../core/graph.ts';
-import { claimsOn, type Owned, type OwnershipModel } from '../core/log/fold.ts';
+import { allClaims, type Owned, type OwnershipModel } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import { objectOf } from '../core/values/value.ts';
 
@@ -35,7 +35,7 @@ export function findAccess(request: AccessRequest): AccessReport {
   const { owned, tombstones } = request.model;
   const groups = groupsById(request);
   const all = [
-    ...[...owned.values()].flatMap(claimsOn).flatMap((claim) => heldBy(claim, request, groups)),
+    ...allClaims(request.model).flatMap((claim) => heldBy(claim, request, groups)),
     ...unownedIn(live ?? []).map(heldByHand),
   ];
   const reached = reachedFrom(member, all, aliasesIn(all, request)).filter(

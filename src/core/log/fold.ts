@@ -114,6 +114,11 @@ export function claimsOn(owned: Owned | undefined): readonly Owned[] {
   return owned === undefined ? [] : [...(owned.sharing?.rivals ?? []), owned];
 }
 
+/** Every stack's claim on every owned resource. */
+export function allClaims({ owned }: OwnershipModel): readonly Owned[] {
+  return [...owned.values()].flatMap(claimsOn);
+}
+
 /**
  * Builds the model's entry for a resource from its `claims`: the last claim is the entry itself, and the other claims
  * become its `sharing.rivals`. Undefined if `claims` is empty.

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { allClaims, claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { Ownership } from '../../ownership/identity/resource-index.ts';
@@ -86,7 +86,7 @@ async function claimToEnd(call: Call, { config }: Workspace, state: LogState, wo
   if (isUrn(word) || ownership.spellingsOf(word).length > 0) return { urn: word, stack };
   const known = await claimsNamed(call, config, ownership, word);
   const isRenamedTo = (claim: Owned) => stepOf(claim) === word && claim.stack === (stack ?? claim.stack);
-  const claims = known.length > 0 ? known : [...model.owned.values()].flatMap(claimsOn).filter(isRenamedTo);
+  const claims = known.length > 0 ? known : allClaims(model).filter(isRenamedTo);
   const interrupted = stepsNamed(
     openIntents.map(({ intent }) => intent),
     word,

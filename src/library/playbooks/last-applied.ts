@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { sentence } from '../../core/command-hints.ts';
 import { failure, shortList } from '../../core/diagnostics.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { allClaims, type Owned } from '../../core/log/fold.ts';
 import { jsonEquals, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { timeOf } from '../../eventlog/rows/row-order.ts';
@@ -47,9 +47,7 @@ export async function withLastApplied(
   const [unknown] = refusesUnknownStack ? stackNotice(state.model, call.flags.stack) : [];
   if (unknown !== undefined)
     throw failure('USAGE', sentence`No playbook is given, and ${unknown.detail}`, `correct --stack, or ${NAME_THEM}`);
-  const claims = [...state.model.owned.values()]
-    .flatMap(claimsOn)
-    .filter(({ stack }) => (call.flags.stack ?? stack) === stack);
+  const claims = allClaims(state.model).filter(({ stack }) => (call.flags.stack ?? stack) === stack);
   if (claims.every(({ playbook }) => playbook === null)) return null;
 
   const stacks = [...new Set(claims.map(({ stack }) => stack))].sort();

@@ -2,7 +2,7 @@
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
-import { claimsOn } from '../../core/log/fold.ts';
+import { allClaims } from '../../core/log/fold.ts';
 import { appliedWith, publishedBy } from '../../core/log/stack-rows.ts';
 import {
   type NeededOutput,
@@ -154,7 +154,7 @@ function isInOtherLog({ eventlog, folder, config }: Workspace, state: LogState, 
 }
 
 function ownsResources({ model }: LogState, stack: string): boolean {
-  return [...model.owned.values()].flatMap(claimsOn).some((claim) => claim.stack === stack);
+  return allClaims(model).some((claim) => claim.stack === stack);
 }
 
 /**

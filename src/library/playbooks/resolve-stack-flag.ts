@@ -5,7 +5,7 @@ import { ITS_FILE, listingWords, relistingWords } from '../../core/advised-listi
 import { advice, type Hint, infra } from '../../core/command-hints.ts';
 import { diagnostic, failure, shortList, throwErrors } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
-import { claimsOn, type OwnershipModel } from '../../core/log/fold.ts';
+import { allClaims, type OwnershipModel } from '../../core/log/fold.ts';
 import { type Playbook, playbooksIn, type Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
@@ -126,8 +126,8 @@ export async function isInLog(call: Call, config: Configuration, stack: string):
   });
 }
 
-function knows({ owned, tombstones }: OwnershipModel, stack: string): boolean {
-  const entries = [...[...owned.values()].flatMap(claimsOn), ...tombstones.values()];
+function knows(model: OwnershipModel, stack: string): boolean {
+  const entries = [...allClaims(model), ...model.tombstones.values()];
   return entries.some((entry) => entry.stack === stack);
 }
 

@@ -5,7 +5,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import { append } from '../../core/graph.ts';
 import { hasValues } from '../../core/log/fact-changes.ts';
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { allClaims, claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn, nameInUrn, stackPrefix } from '../../core/steps/address.ts';
 import type { LazyCatalogues } from '../../core/steps/catalogue.ts';
 import { displayObject, type Json, objectOf, onceWeakly } from '../../core/values/value.ts';
@@ -151,9 +151,7 @@ export class StepNames implements KnownSteps {
 
   #allSteps(): readonly StepUrn[] {
     const logged = [...this.#states.values()].flatMap(({ model, openIntents }) => [
-      ...[...model.owned.values()]
-        .flatMap(claimsOn)
-        .map(({ step, urn, stack }) => ({ address: step ?? urn, urn, stack })),
+      ...allClaims(model).map(({ step, urn, stack }) => ({ address: step ?? urn, urn, stack })),
       ...openIntents.map(({ intent }) => intent),
     ]);
     const declared = [...this.#declared].flatMap(([urn, steps]) =>

@@ -11,7 +11,7 @@
 //                                                          itself. The read blocks the step, which holds the delete.
 
 import { append } from '../../core/graph.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { allClaims, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
   displayObject,
@@ -319,9 +319,7 @@ export class StepMatcher {
     this.#ownership.model.owned.has(this.resources.recordedUrn(item) ?? ''),
   );
 
-  readonly #claimsByStep = lazily(() =>
-    Map.groupBy([...this.#ownership.model.owned.values()].flatMap(claimsOn), ({ step }) => step),
-  );
+  readonly #claimsByStep = lazily(() => Map.groupBy(allClaims(this.#ownership.model), ({ step }) => step));
 
   #refersToNewResource(value: Value): boolean {
     return referencesIn(value).some(({ address }) => {

@@ -1,7 +1,7 @@
 // The log's entries under one step's address. A step may have several: a resource that it no longer means stays owned,
 // as a leftover, until it is pruned.
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
+import { allClaims, type Owned, stackName } from '../../core/log/fold.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { onceWeakly } from '../../core/values/value.ts';
@@ -18,9 +18,7 @@ interface Recorder {
 const runOf = ({ lastExecutionId }: Owned) => Number(lastExecutionId);
 const turnOf = ({ memory }: Owned | ProviderFact) => Number(memory?.turn) || 0;
 
-const ownedByStep = onceWeakly(({ model }: Ownership) =>
-  Map.groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
-);
+const ownedByStep = onceWeakly(({ model }: Ownership) => Map.groupBy(allClaims(model), ({ step }) => step));
 const endedByStep = onceWeakly(({ model }: Ownership) =>
   Map.groupBy([...model.tombstones.values()], ({ step }) => step),
 );

@@ -4,14 +4,12 @@
 // step still has 100, and dev's disk has grown by hand, then only dev needs the live value.
 
 import type { PlainEdit } from '../../core/command-hints.ts';
-import { claimsOn, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import { allClaims, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { displayObject, type Json, onceWeakly } from '../../core/values/value.ts';
 
-const claimsByStep = onceWeakly(({ owned }: OwnershipModel) =>
-  Map.groupBy([...owned.values()].flatMap(claimsOn), ({ step }) => step),
-);
+const claimsByStep = onceWeakly((model: OwnershipModel) => Map.groupBy(allClaims(model), ({ step }) => step));
 
 /** True if the step's present value is an edit that none of the `otherStacks` has applied. */
 export function undoesEdit(

@@ -2,7 +2,7 @@
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { allClaims, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, onceWeakly } from '../../core/values/value.ts';
 import { isRenamable, type Ownership } from '../../ownership/identity/resource-index.ts';
@@ -13,9 +13,7 @@ import { fullStepName } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
 
-const claimsByStep = onceWeakly(({ model }: Ownership) =>
-  Map.groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
-);
+const claimsByStep = onceWeakly(({ model }: Ownership) => Map.groupBy(allClaims(model), ({ step }) => step));
 
 const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
   Map.groupBy([...declared.values()], ({ declaration }) => declaration.urn),

@@ -14,7 +14,7 @@ import {
   sentence,
 } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
+import { allClaims, claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { isGeneratedName } from '../../core/steps/generated-names.ts';
 import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
@@ -48,7 +48,7 @@ export async function unansweredClaims(
   const playbooks = run.playbooks.flatMap(playbooksIn);
   const stacks = stacksOfPlaybooks(playbooks, options);
   const isGiven = recordedBy(playbooks, options);
-  const claims = [...ownership.model.owned.values()].flatMap(claimsOn);
+  const claims = allClaims(ownership.model);
   const ofOthers = claims.filter((claim) => stacks.has(claim.stack) && !isGiven(claim));
   const ofLeftStacks = playbooks
     .flatMap((playbook) => inLeftStacks(playbook, claims, stacks, options))

@@ -2,7 +2,7 @@
 
 import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, detailText, diagnostic, isError } from '../../core/diagnostics.ts';
-import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
+import { allClaims, type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
@@ -144,7 +144,7 @@ function othersOf(run: PruningRun): ReturnType<typeof loadOthers> {
 
 async function loadOthers(run: PruningRun) {
   const { ports, ownership, stackRows } = run;
-  const logged = new Set([...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack));
+  const logged = new Set(allClaims(ownership.model).map(({ stack }) => stack));
   const listed = (await ports.listedStacks?.({ except: run.stacks, logged, stackRows })) ?? [];
   return listed.map((stack) => ({ name: stack.name, ...linkStack(run, stack) }));
 }

@@ -2,7 +2,7 @@
 // declares is a leftover: somebody may have left it on purpose, so it is held until they decide.
 
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { claimsOn, type Owned, type OwnershipModel, stackName } from '../../core/log/fold.ts';
+import { allClaims, type Owned, type OwnershipModel, stackName } from '../../core/log/fold.ts';
 import { type LeftoversRow, leftoversOf, type StackRow } from '../../core/log/stack-rows.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
@@ -38,7 +38,7 @@ function holdsOfDefault({ ports, model, stackRows, playbooks, options, errors = 
   const isGiven = recordedBy(playbooks, options);
   const unseenPlaybook = once((stack: string) => {
     if (ports.otherPlaybooks?.hasSharedList || ports.otherPlaybooks?.listsStack(stack)) return undefined;
-    const claims = [...model.owned.values()].flatMap(claimsOn);
+    const claims = allClaims(model);
     return claims.find((claim) => claim.stack === stack && !isGiven(claim))?.playbook;
   });
   return (owned: Owned, playbook: Playbook): Phrase | null => {

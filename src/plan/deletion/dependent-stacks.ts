@@ -2,7 +2,7 @@
 import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
-import { claimsOn, stackName } from '../../core/log/fold.ts';
+import { allClaims, stackName } from '../../core/log/fold.ts';
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
 import type { Publisher } from '../../core/steps/step.ts';
@@ -38,7 +38,7 @@ export function usersOf({ isNeededBy }: Publisher, planning: Planning): readonly
   const { prepared, ownership, openIntents, runningIntents = [] } = planning;
   const creating = [...openIntents.values(), ...runningIntents].filter(({ intent }) => intent.operation !== 'delete');
   const owners = new Set([
-    ...[...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack),
+    ...allClaims(ownership.model).map(({ stack }) => stack),
     ...creating.map(({ intent }) => intent.stack),
   ]);
   const own = stacksOfPlaybooks([prepared.playbook], prepared.options);
@@ -60,7 +60,7 @@ function isSpared(stack: string, { prepared, ownership }: Planning): boolean {
   const steps = new Map(
     [...prepared.steps.values()].flatMap((one) => urnsOf(one).map((urn) => [ownership.keyOf(urn), one] as const)),
   );
-  const claims = [...ownership.model.owned.values()].flatMap(claimsOn).filter((claim) => claim.stack === stack);
+  const claims = allClaims(ownership.model).filter((claim) => claim.stack === stack);
   return claims.some(({ urn }) => {
     const item = steps.get(ownership.keyOf(urn));
     return (

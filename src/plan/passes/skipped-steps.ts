@@ -2,7 +2,7 @@
 
 import { advice, infra, joinHints, mention, SOME_URN, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { allClaims, type Owned } from '../../core/log/fold.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { isNameOf, isSelected } from '../../ownership/identity/target-selection.ts';
@@ -20,8 +20,7 @@ export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }
   const { playbook, options, declared } = prepared;
   if (undeclared === null || !playbook.steps.some(({ skip }) => skip?.kind === 'unreachable')) return;
   const planned = new Set(own.map(({ stack, urn }) => `${stack} ${urn}`));
-  const claims = [...ownership.model.owned.values()]
-    .flatMap(claimsOn)
+  const claims = allClaims(ownership.model)
     .filter(({ stack, urn }) => !planned.has(`${stack} ${urn}`))
     .filter(recordedBy([playbook], options))
     .filter((claim) => isSelected(options, (word) => isNameOf(ownership, claim, word, options)));

@@ -1,7 +1,7 @@
 import { DiagnosticError } from '../../../core/diagnostics.ts';
 import type { AccessReport } from '../../../core/documents/access-report.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
-import { claimsOn, type Owned } from '../../../core/log/fold.ts';
+import { allClaims, type Owned } from '../../../core/log/fold.ts';
 import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { findGrants } from '../../../verbs/watching/grants.ts';
 import { stackNotice } from '../../../verbs/watching/owned-report-parts.ts';
@@ -59,7 +59,7 @@ async function currentSteps(call: Call, { workspace: { config }, state }: Logged
 async function unownedGrants(call: Call, logged: Logged): Promise<readonly FoundGrants[]> {
   const { workspace, given, target, state } = logged;
   const { flags, catalogues, host } = call;
-  const claims = [...state.model.owned.values()].flatMap(claimsOn);
+  const claims = allClaims(state.model);
   const query = { all: state.model, leaveOut: null, includesKept: true, now: host.now() };
   const found: FoundGrants[] = [];
   for (const [stack, mine] of Map.groupBy(claims, (claim) => claim.stack)) {
