@@ -117,8 +117,11 @@ function findCycle(edges: Edges): readonly string[] {
 }
 
 /** The given nodes with everything they depend on, directly or not. */
-export function closureOf(nodes: Iterable<string>, edges: Pick<Edges, 'get'>): ReadonlySet<string> {
-  const reached = new Set<string>(nodes);
+export function closureOf<Node>(
+  nodes: Iterable<Node>,
+  edges: { get(node: Node): readonly Node[] | undefined },
+): ReadonlySet<Node> {
+  const reached = new Set(nodes);
   const open = [...reached];
   for (let node = open.pop(); node !== undefined; node = open.pop()) {
     for (const need of edges.get(node) ?? []) {

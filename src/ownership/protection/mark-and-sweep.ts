@@ -152,8 +152,8 @@ export class Sweep {
     // A project's default protection does not say that all its contents matter.
     const shields = roots.filter((one) => ownership.holdsData(one) || appliedProtect(ownership, one.urn));
     const users = [...roots, ...contentsAtAnyDepth(ownership, shields), ...kept.map(({ resource }) => resource)];
-    const usedBy = (key: string) =>
-      ownership.resources.get(key as ResourceKey)?.flatMap((owned) => graph.usedBy(graph.asRead(owned), STATED));
+    const usedBy = (key: ResourceKey) =>
+      ownership.resources.get(key)?.flatMap((owned) => graph.usedBy(graph.asRead(owned), STATED));
     return closureOf(
       users.map(({ urn }) => ownership.keyOf(urn)),
       { get: usedBy },

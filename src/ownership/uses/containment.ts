@@ -78,7 +78,7 @@ export class Containment {
   }
 
   #withAncestors(keys: readonly ResourceKey[]): readonly ResourceKey[] {
-    return [...closureOf(keys, { get: (key) => this.parentsOf(key as ResourceKey) })] as ResourceKey[];
+    return [...closureOf(keys, { get: (key) => this.parentsOf(key) })];
   }
 
   /** The resource's containers, without those that the run's update of it stops naming. */

@@ -1,3 +1,4 @@
+import { closureOf } from '../../core/graph.ts';
 import type { DeclaredStep } from '../step-run.ts';
 
 /**
@@ -24,10 +25,10 @@ export function recordedDependencies({ kind, item, dependencies }: DeclaredStep)
     // A pruned grant that has to wait can't share the single write of its IAM policy.
     return stated.has(address) && spec.isGrant !== true;
   };
-  const found = new Set(dependencies.filter(isRecorded));
-  for (const run of found)
-    if (run.kind === 'read')
-      for (const behind of run.dependencies) if (!run.item.soft?.includes(behind.address)) found.add(behind);
+  const found = closureOf(dependencies.filter(isRecorded), {
+    get: (run) =>
+      run.kind === 'read' ? run.dependencies.filter(({ address }) => !run.item.soft?.includes(address)) : [],
+  });
   // The stack alone would not know the steps of another stack.
   const own = [...found].filter((run) => run.item.step.selectedStack === item.step.selectedStack);
   const urns = own.flatMap((run) => (run.kind === 'ensure' ? (run.urn ?? []) : []));

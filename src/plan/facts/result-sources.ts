@@ -1,3 +1,4 @@
+import { closureOf } from '../../core/graph.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { formerAccountsOf } from '../../core/log/former-service-accounts.ts';
@@ -30,10 +31,8 @@ export function resourcesBehind(steps: readonly StepRun[], published: readonly s
 
 /** These steps, and those whose results the read steps among them may pass on. */
 export function stepsBehind(steps: readonly StepRun[]): readonly StepRun[] {
-  const found = new Set(steps);
-  for (const run of found)
-    if (run.kind === 'read') for (const other of run.dependencies) if (mayPassOn(run, other)) found.add(other);
-  return [...found];
+  const get = (run: StepRun) => (run.kind === 'read' ? run.dependencies.filter((other) => mayPassOn(run, other)) : []);
+  return [...closureOf(steps, { get })];
 }
 
 /** Whether the read takes a result of its dependency, or may return that resource. */

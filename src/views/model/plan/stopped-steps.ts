@@ -11,6 +11,7 @@ import {
 import { type Hint, hintText, mentionAll, sentence } from '../../../core/command-hints.ts';
 import { type Code, type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isHeldChange, isPending, type PlanStep } from '../../../core/documents/plan.ts';
+import { closureOf } from '../../../core/graph.ts';
 import { forbids, isPolicyError, type Violation } from '../../../core/policies/findings.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../../core/steps/address.ts';
 import type { Hold } from '../../../core/steps/hold-reasons.ts';
@@ -157,9 +158,7 @@ export function heldLines(
 /** The number of `held` steps that stay for the `causes`, however indirectly. */
 function countKeptBy(causes: readonly PlanStep[], held: readonly PlanStep[]): number {
   const byKeeper = Map.groupBy(held, ({ hold }) => (hold?.reason === 'retained' ? hold.keeper : undefined));
-  const reached = new Set(causes);
-  for (const { address } of reached) for (const step of byKeeper.get(address) ?? []) reached.add(step);
-  return reached.size - causes.length;
+  return closureOf(causes, { get: ({ address }) => byKeeper.get(address) }).size - causes.length;
 }
 
 /** Without the steps that are held only because another of them stays. */
