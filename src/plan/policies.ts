@@ -15,7 +15,7 @@ import {
 } from '../core/policies/findings.ts';
 import { mapLeaves } from '../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../core/values/redaction-marks.ts';
-import { displayObject, isKnown, type Json, type JsonObject, objectOf } from '../core/values/value.ts';
+import { displayObject, isKnown, type Json, type JsonObject, objectOf, pick } from '../core/values/value.ts';
 import { emptiedFields, withoutRestoredAccess } from './intents/swaps.ts';
 import { liftsProtection, showStep } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
@@ -154,7 +154,7 @@ function subjectOf(run: StepRun): PolicySubject {
 /** A step may declare only one of the fields that a swap empties, but its dangers depend on all of them. */
 function liveSide(run: StepRun, { before, normalized }: Change): JsonObject {
   const fields = emptiedFields(run);
-  return { ...Object.fromEntries(Object.entries(before).filter(([field]) => fields.includes(field))), ...normalized };
+  return { ...pick(before, fields), ...normalized };
 }
 
 /** The values with which a range of addresses or a switch lets the public in. */

@@ -2,7 +2,16 @@
 
 import { elementName, type Keys, mapLeaves, memberAt } from '../value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../values/redaction-marks.ts';
-import { isJsonObject, type Json, listOf, objectOf, once, type Value, type ValueObject } from '../values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  listOf,
+  mapMembers,
+  objectOf,
+  once,
+  type Value,
+  type ValueObject,
+} from '../values/value.ts';
 import { namedValueAt } from './env-and-header-values.ts';
 import { isCollection, type Rendered } from './secret.ts';
 import { hasSecretForm, isSecretArgument, mayBeCredential } from './secret-forms.ts';
@@ -106,7 +115,7 @@ export function hideLike(value: Json, models: readonly (Json | undefined)[]): Js
   }
   if (!isJsonObject(value)) return value;
   const modelsAt = (key: string) => models.map((model) => objectOf(model)[key]);
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hideLike(item, modelsAt(key))]));
+  return mapMembers(value, (item, key) => hideLike(item, modelsAt(key)));
 }
 
 /** For each hidden leaf of the value, the keys that lead to it. */

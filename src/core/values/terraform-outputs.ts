@@ -2,7 +2,7 @@
 // value, and scripts read it so. A playbook can't write the mark, but a variable or the log may have it, so reports for
 // people honour it.
 import { isHidden, REDACTED } from './redaction-marks.ts';
-import { isJsonObject, type Json, type JsonObject } from './value.ts';
+import { isJsonObject, type Json, type JsonObject, mapMembers } from './value.ts';
 
 export const SENSITIVE_MARKS = ['sensitive', 'secret'];
 const KEYS = ['value', 'description', ...SENSITIVE_MARKS];
@@ -25,7 +25,7 @@ export function hideSensitive(output: Json): Json {
   if (Array.isArray(output)) return output.map(hideSensitive);
   if (!isJsonObject(output)) return output;
   if (isSensitive(output)) return { ...output, value: REDACTED };
-  return Object.fromEntries(Object.entries(output).map(([key, member]) => [key, hideSensitive(member)]));
+  return mapMembers(output, hideSensitive);
 }
 
 function holdsSensitive(output: Json | undefined): boolean {

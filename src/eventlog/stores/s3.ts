@@ -4,6 +4,7 @@ import { failure } from '../../core/diagnostics.ts';
 import type { S3Bearer } from '../../core/job-sign-in.ts';
 import { baseUrlProblem, parseUrl } from '../../core/text/urls.ts';
 import type { EnvVars } from '../../core/values/value.ts';
+import { mapMembers } from '../../core/values/value.ts';
 import type { HttpClient } from '../../http/client.ts';
 import { awsCredentials } from './aws-credentials.ts';
 import { type AwsSettings, awsSettings } from './aws-settings.ts';
@@ -123,7 +124,7 @@ async function keyAccess({ env }: S3Caller, { region, endpoint }: AwsSettings, h
     hint: 'readers need s3:GetObject and s3:ListBucket, writers also s3:PutObject',
     async headersOf(request) {
       const { headers = {} } = aws4.sign(request, await keys());
-      return Object.fromEntries(Object.entries(headers).map(([key, text]) => [key, String(text)]));
+      return mapMembers(headers, String);
     },
   };
 }

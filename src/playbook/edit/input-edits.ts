@@ -9,6 +9,7 @@ import {
   type Json,
   type JsonObject,
   jsonEquals,
+  mapMembers,
   memberOf,
 } from '../../core/values/value.ts';
 
@@ -198,7 +199,7 @@ export function isSameValue(a: Json, b: Json): boolean {
 function asTexts(value: Json): Json {
   if (Array.isArray(value)) return value.map(asTexts);
   if (!isJsonObject(value)) return value === null ? null : `${value}`;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, asTexts(member)]));
+  return mapMembers(value, asTexts);
 }
 
 /** The value after the edits. Their keys all refer to the value as it is now. */

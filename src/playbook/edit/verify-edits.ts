@@ -3,7 +3,7 @@ import { realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
-import { display, displayObject, once } from '../../core/values/value.ts';
+import { display, displayObject, mapMembers, once } from '../../core/values/value.ts';
 import type { DataFiles, PlanSource, TextFile } from '../files/playbook-files.ts';
 import { revealed } from '../template/secret-propagation.ts';
 import { differingKeys, editableValues, edited, type InputEdit, type Keys } from './input-edits.ts';
@@ -220,7 +220,7 @@ function withTexts(source: PlanSource, textOf: TextOf): PlanSource {
   });
   const dataOf = ({ data }: { readonly data?: DataFiles | undefined }) => {
     const edit = (files: readonly TextFile[]) => files.map((file) => current(file, file.path));
-    return data && { data: Object.fromEntries(Object.entries(data).map(([name, files]) => [name, edit(files)])) };
+    return data && { data: mapMembers(data, edit) };
   };
   const files = source.files.map((playbook) => {
     const modules = Object.entries(playbook.modules ?? {}).map(

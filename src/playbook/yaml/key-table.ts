@@ -1,7 +1,7 @@
 // A table defines the keys of one mapping. Checks, types, the docs' tables and the JSON Schema all come from it.
 import * as z from 'zod/mini';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
-import { type Json, lazily } from '../../core/values/value.ts';
+import { type Json, lazily, mapMembers } from '../../core/values/value.ts';
 import type { Findings } from './diagnostic-collector.ts';
 import { type Field, literalValue, parseShape } from './parse-with-schema.ts';
 import { describeValue, type TreeNode } from './tree.ts';
@@ -47,7 +47,7 @@ export function mappingOf(table: KeyTable) {
     if (key === null) return z.optional(z.unknown()).check(z.describe('Belongs to NoETL and has no effect.'));
     return (key.isRequired ? key.schema() : z.optional(key.schema())).check(z.describe(key.description));
   };
-  return z.strictObject(Object.fromEntries(Object.entries(table).map(([name, key]) => [name, schemaOf(key)])));
+  return z.strictObject(mapMembers(table, schemaOf));
 }
 
 /** Reads a number or boolean as its string, as playbooks do. */

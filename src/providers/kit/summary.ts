@@ -4,7 +4,7 @@ import { reportFilter } from '../../core/secrets/report-filter.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-keys.ts';
 import { lastId, lastKey } from '../../core/text/last-part.ts';
 import { valueAt } from '../../core/value-paths.ts';
-import { type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
+import { type Json, type JsonObject, mapMembers, objectOf } from '../../core/values/value.ts';
 
 const GIB = 2 ** 30;
 const USUAL_STATE = /^(READY|RUNNING|RUNNABLE|ACTIVE|ENABLED|ALWAYS|RESERVED|ESTABLISHED|UNKNOWN|\w*UNSPECIFIED)$/;
@@ -38,7 +38,7 @@ export function summaryOf(template: string, fields: JsonObject): string | null {
 
 export function reportedLabels(labels: Json | undefined): Readonly<Record<string, string>> {
   const shown = objectOf(filtered(hideSecretPlaces(objectOf(labels)), 'labels'));
-  return Object.fromEntries(Object.entries(shown).map(([key, value]) => [key, String(value)]));
+  return mapMembers(shown, String);
 }
 
 /** The labels and the templates' fields are all named by the API. */

@@ -5,7 +5,7 @@ import type { DraftedScope } from '../../core/documents/inventory.ts';
 import { keysToHide, withShownKeys } from '../../core/secrets/instance-keys.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
-import { isJsonObject, type Json } from '../../core/values/value.ts';
+import { isJsonObject, type Json, mapMembers } from '../../core/values/value.ts';
 
 const SHORTEST = 4;
 
@@ -67,7 +67,7 @@ export function withoutStateSecrets<Report>(report: Report, secrets: readonly st
       const items = value.map((item) => walk(item));
       return SENTENCES.has(key) ? rewordSecretSafe(value, hide, items as Advice) : items;
     }
-    return Object.fromEntries(Object.entries(value).map(([inner, item]) => [inner, walk(item, inner)]));
+    return mapMembers({ ...value }, walk);
   };
   return walk(report) as Report;
 }

@@ -1,5 +1,5 @@
 import type { ActionTables, GrantHolder, GrantStep } from '../../../core/steps/action-tables.ts';
-import { type JsonObject, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, pick, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { policyResource, takesGrants } from '../iam/requests.ts';
 import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
@@ -21,7 +21,7 @@ const CONTAINER = /^google\.cloud(?:resourcemanager|billing)\.(projects|folders|
 const KEPT_INPUTS = ['role', 'roles', 'member', 'members', 'condition'];
 
 function grantOn({ kind, result }: GrantHolder, written: JsonObject): GrantStep | string {
-  const kept = Object.fromEntries(Object.entries(written).filter(([key]) => KEPT_INPUTS.includes(key)));
+  const kept = pick(written, KEPT_INPUTS);
   const lacking = ['role', 'member'].filter((key) => !(key in kept || `${key}s` in kept));
   const on = (resource: string, remark?: string): GrantStep => ({
     kind: `google.${RESOURCE_GRANTS}`,

@@ -16,7 +16,7 @@ import { camelCase } from '../../../core/text/characters.ts';
 import { lastId } from '../../../core/text/last-part.ts';
 import { valueAt, withValue } from '../../../core/value-paths.ts';
 import { unknownTest } from '../../../core/values/placeholders.ts';
-import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
+import { displayObject, isKnown, type JsonObject, objectOf, once, pick, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS, kindOf, RULE_BOOK } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { withUnreturned, writeOf } from '../generic/merge/before-and-after.ts';
@@ -184,13 +184,6 @@ const defaultsOfWritten = once((kind: ResourceDefinition): KindFields['defaultOf
     shapeOfWritten(kind) === ALLOW_POLICY ? [] : shapeOfWritten(kind).keys.filter((key) => !inputs.includes(key));
   return ({ path }, absence) => (absence === 'create' && outputs.includes(path) ? OUTPUT_ONLY : undefined);
 });
-
-function pick(fields: JsonObject, keys: readonly string[]): JsonObject {
-  return omit(
-    fields,
-    Object.keys(fields).filter((key) => !keys.includes(key)),
-  );
-}
 
 /** The shape of a hand-written kind: its inputs in camel case, and the members of its result. */
 export const shapeOfWritten = once((kind: ResourceDefinition): FieldShape => {

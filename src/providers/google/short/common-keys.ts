@@ -1,7 +1,7 @@
 // Chooses the keys `project`, `region`, `zone` and `labels` for some steps, and writes the steps short under them.
 
 import { type CommonKeys, PLACE_KEYS } from '../../../core/steps/common-keys.ts';
-import { isUnknown, mapMembers, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
+import { isUnknown, mapMembers, omit, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { isZone, projectOf, regionOf } from '../tables/names.ts';
 import { REGION } from './environment-values.ts';
 import { inPieces, labelsIn, shortTool } from './inputs.ts';
@@ -27,7 +27,7 @@ export function underCommonKeys(given: Tools, sharesLabels: boolean): { keys: Co
   );
   const used = new Set([...tools.values()].flatMap((tool) => [...keysUsedBy(tool, keys).keys()]));
   const unused: readonly string[] = PLACE_KEYS.filter((key) => !used.has(key));
-  return { keys: Object.fromEntries(Object.entries(keys).filter(([key]) => !unused.includes(key))), tools };
+  return { keys: omit({ ...keys }, unused), tools };
 }
 
 /** Null if the keys would change a step. */

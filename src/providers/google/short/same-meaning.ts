@@ -10,6 +10,7 @@ import {
   display,
   isMap,
   mapMembers,
+  pick,
   referencesIn,
   textAt,
   type Value,
@@ -28,7 +29,7 @@ function stepOf(address: string, tool: ValueObject, commonKeys: CommonKeys): Ste
   const action = textAt(tool, 'action');
   const expansion = actionNamed(action)?.action.expand?.split(inputOf(tool));
   const [first] = expansion && 'parts' in expansion ? expansion.parts : [];
-  const modifiers = Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key)));
+  const modifiers = pick(tool, MODIFIER_KEYS);
   const input = mapMembers(first?.input ?? inputOf(tool), withHiddenSecrets);
   const logicalId = textAt(tool, 'logical_id') || null;
   const names = { address, name: address, source: NOWHERE, provider: 'google' };

@@ -2,7 +2,7 @@
 // diagnostics and pooling.
 
 import * as z from 'zod/mini';
-import { type JsonObject, mapAt, objectOf } from '../../../core/values/value.ts';
+import { type JsonObject, mapAt, mapMembers, objectOf } from '../../../core/values/value.ts';
 import { accepted, booleanField, choiceField, numberField, objectField, rejected } from '../../kit/inputs.ts';
 import { added } from '../define-kind.ts';
 import type { Field } from '../kind-types.ts';
@@ -126,7 +126,7 @@ export function liveService(
   const { access, backup_window_start: start, pooler_config: pooler } = config;
   const weekly = window?.weekly_maintenance_window;
   return {
-    ...Object.fromEntries(Object.entries(ACCESS).map(([key, name]) => [key, access?.[name] ?? false])),
+    ...mapMembers(ACCESS, (name) => access?.[name] ?? false),
     backup_window_start: start === undefined ? '' : clockText(start),
     maintenance_window: weekly === undefined ? {} : { day: weekly.day.toLowerCase(), hour: weekly.hour },
     performance_diagnostics: objectOf(config.performance_diagnostics ?? NO_DIAGNOSTICS),

@@ -9,6 +9,7 @@ import {
   listAt,
   mapAt,
   omit,
+  pick,
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
@@ -173,7 +174,7 @@ function optionsOf(
     ...(folders.size === 0 ? {} : { folders: Object.fromEntries(folders) }),
     ...(passedIds.size === 0 ? {} : { passed_ids: Object.fromEntries(passedIds) }),
     ...(step.resourceId === null ? {} : { resource_id: step.resourceId }),
-    ...Object.fromEntries(Object.entries(values).filter(([key]) => definition.options.includes(key))),
+    ...pick(values, definition.options),
     ...(step.modifiers?.['unchecked'] == null ? {} : { unchecked: step.modifiers['unchecked'] }),
     ...(emptied.length === 0 ? {} : { [EMPTIED]: emptied }),
     ...(isPositional ? { is_positional: true } : {}),

@@ -20,8 +20,10 @@ import {
   type JsonObject,
   jsonEquals,
   mapAt,
+  mapMembers,
   objectOf,
   omit,
+  pick,
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
@@ -332,7 +334,7 @@ function comparedLabels({ labels }: Live, { declaration, desired }: Compared): J
   const keys = [...Object.keys(wanted), ...droppedKeys(declaration.fields, 'labels')];
   return {
     ...managedLabels(labels),
-    ...Object.fromEntries(Object.entries(labels).filter(([key]) => keys.includes(key))),
+    ...pick(labels, keys),
   };
 }
 
@@ -343,7 +345,7 @@ function concealed({ kind, fields }: Live, { desired, recorded, mayShow }: Compa
     .map(fieldKey);
   const isDeclared = (leaf: Rendered, path: Keys) =>
     [desired, objectOf(recorded)].some((values) => memberAt(values, path) === leaf);
-  const suspects = Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
+  const suspects = pick(fields, keys);
   // A fact lacks the value of a variable such as TOKEN_URL, or of a route such as /token, so drift can't compare it.
   const isHarmless = (leaf: Rendered, path: Keys) =>
     memberAt(desired, path) !== undefined &&
@@ -388,7 +390,7 @@ function hiddenState(live: Live, target: Compared, own: OwnComparison | undefine
   }
   if (label === undefined) return 'assumed';
   if (specOf(desired) === '' || specOf(desired) === label) return 'same';
-  const shown = Object.fromEntries(Object.entries(desired).map(([key, value]) => [key, live.fields[key] ?? value]));
+  const shown = mapMembers(desired, (value, key) => live.fields[key] ?? value);
   const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
   const matches = (spec: ValueObject) =>
     logicalIdHistory(options).some((ids) => {

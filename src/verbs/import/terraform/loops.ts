@@ -10,6 +10,7 @@ import {
   display,
   isMap,
   isUnknown,
+  mapMembers,
   type Reference,
   referencesIn,
   unknownOf,
@@ -37,7 +38,7 @@ export function addressAt({ name, element }: StepSlot): string {
 /** Turns references by step key into templates, and those without a path into addresses. */
 export function placed(value: Value, placeOf: SlotOf): Value {
   if (Array.isArray(value)) return value.map((item) => placed(item, placeOf));
-  if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, placed(item, placeOf)]));
+  if (isMap(value)) return mapMembers(value, (item) => placed(item, placeOf));
   if (!isUnknown(value)) return value;
   return unknownOf((value.parts ?? []).map((part) => placedPart(part, placeOf)));
 }

@@ -18,7 +18,7 @@ export function furtherResets(resource: Resource, input: MergeInput, merged: Mer
   const exempt = [...input.createOnly, ...lists];
   if (exempt.length === 0) return movedSizes(input, merged);
   const { rules } = input.schema;
-  const shared = Object.fromEntries(Object.entries(rules.lists.shared ?? {}).filter(([path]) => !lists.includes(path)));
+  const shared = omit(rules.lists.shared ?? {}, lists);
   const schema = new Field({ ...resource.collection, rules: { ...rules, lists: { ...rules.lists, shared } } });
   const asNew: MergeInput = { ...input, schema, createOnly: [], namedCreateOnly: [], history: null, emptyValues: null };
 

@@ -15,6 +15,7 @@ import {
   isMap,
   isUnknown,
   type JsonObject,
+  mapMembers,
   objectOf,
   omit,
   textAt,
@@ -219,7 +220,7 @@ function nameFormat(name: string): FormatProblem | null {
 }
 
 function withTextValues(labels: ValueObject): ValueObject {
-  return Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, scalar(value) ?? value]));
+  return mapMembers(labels, (value) => scalar(value) ?? value);
 }
 
 function readLabels(written: ValueObject, path: InputPath): Reading {

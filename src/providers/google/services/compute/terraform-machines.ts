@@ -1,5 +1,13 @@
 import { lastId } from '../../../../core/text/last-part.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  mapMembers,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
 import {
@@ -104,7 +112,7 @@ const IN_INITIAL_PARAMS = {
 export const TEMPLATE: TypeRule = {
   rename: {
     ...SHARED_NAMES,
-    ...Object.fromEntries(Object.entries(IN_PROPERTIES).map(([key, field]) => [key, `properties.${field}`])),
+    ...mapMembers(IN_PROPERTIES, (field) => `properties.${field}`),
     ...Object.fromEntries(
       Object.entries(IN_INITIAL_PARAMS).map(([key, field]) => [`disk.${key}`, `initializeParams.${field}`]),
     ),

@@ -2,7 +2,15 @@ import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
 import type { InputEdit } from '../../../../core/changes/edits-since-apply.ts';
 import { type ByteParts, md5OfParts, sha256OfParts } from '../../../../core/values/bytes.ts';
-import { type JsonObject, objectOf, omit, scalarText, textAt } from '../../../../core/values/value.ts';
+import {
+  type JsonObject,
+  mapMembers,
+  objectOf,
+  omit,
+  pick,
+  scalarText,
+  textAt,
+} from '../../../../core/values/value.ts';
 import { writtenAs } from '../../generic/input/parse.ts';
 import { encodeName } from '../../tables/names.ts';
 import type { ApiCall, ApiRequest } from '../../transport/client.ts';
@@ -62,10 +70,6 @@ export function checksumOf(bytes: Buffer): JsonObject {
   return { md5Hash: md5OfParts([bytes]), size: String(bytes.length) };
 }
 
-function only(values: JsonObject, keys: readonly string[]): JsonObject {
-  return Object.fromEntries(Object.entries(values).filter(([key]) => keys.includes(key)));
-}
-
 /** The type that a new object gets if its step declares none. */
 export function contentTypeOf(name: string): string {
   return CONTENT_TYPES[extname(name).toLowerCase()] ?? BINARY;
@@ -73,7 +77,7 @@ export function contentTypeOf(name: string): string {
 
 /** The step's options that an upload takes. */
 export function uploadOptions(declared: JsonObject): JsonObject {
-  return only(objectOf(declared['@options']), UPLOAD_OPTIONS);
+  return pick(objectOf(declared['@options']), UPLOAD_OPTIONS);
 }
 
 /** The upload of an object, with its fields as the body. It overwrites only the generation of `live`. */
@@ -95,7 +99,7 @@ export function uploadRequest(declared: JsonObject, live: JsonObject | null): Ap
       uploadType: 'multipart',
       name,
       ifGenerationMatch: scalarText(live?.['generation'] ?? 0),
-      ...Object.fromEntries(Object.entries(options).map(([option, value]) => [option, scalarText(value)])),
+      ...mapMembers(options, scalarText),
     },
     body: { name, ...(live === null ? { contentType } : {}), ...fields },
   };
@@ -116,7 +120,7 @@ export function withBytes(
   live: JsonObject,
 ): ApiRequest & Pick<ApiCall, 'media'> {
   const carried = mayHaveEncoding(bytes, textAt(live, 'contentEncoding')) ? [...CARRIED, 'contentEncoding'] : CARRIED;
-  const fields = { ...objectOf(body), ...only(live, carried), md5Hash: md5OfParts(bytes) };
+  const fields = { ...objectOf(body), ...pick(live, carried), md5Hash: md5OfParts(bytes) };
   // The content's hash is a safe boundary, because no content contains its own hash.
   const boundary = sha256OfParts(bytes);
   const head = (type: string) => `--${boundary}\r\nContent-Type: ${type.replace(/[\r\n]/g, '')}\r\n\r\n`;

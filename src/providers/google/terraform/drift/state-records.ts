@@ -5,7 +5,7 @@ import { AUTHORITATIVE } from '../../../../core/steps/authoritative-grants.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { textsIn } from '../../../../core/value-paths.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
-import { isJsonObject, type Json, mapMembers, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, mapMembers, objectOf, omit, pick, textAt } from '../../../../core/values/value.ts';
 import { Configuration } from '../../../kit/terraform/configuration.ts';
 import type { Instance, TerraformDocument } from '../../../kit/terraform/document.ts';
 import { memberOrNull } from '../../../kit/terraform/json.ts';
@@ -102,7 +102,7 @@ function recordOf(
     ...(isMain ? recordedResource(instance) : { type: instance.type, identify: () => null }),
     action: `google.${step.action}`,
     input,
-    modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
+    modifiers: pick(tool, MODIFIER_KEYS),
     overrides: { ...overridesOf(instance), ...Object.fromEntries(inBaseline.map((key) => [key, null])) },
     resourceId: isMain ? cloudIdOf(instance) : null,
     isCompared,
