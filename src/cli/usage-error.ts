@@ -1,8 +1,10 @@
 // Words the errors of the command line's parser.
+
 import type { Command, CommanderError } from 'commander';
 import { advice, finished, type Hint } from '../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
 import { pointerFor } from '../core/terraform-habit-hints.ts';
+import { upperFirst } from '../core/text/characters.ts';
 import { withoutPassword } from '../core/text/urls.ts';
 import { isCommonFlag } from '../library/flags.ts';
 
@@ -32,7 +34,7 @@ export function usageError({ code, message }: CommanderError, line: CommandLine)
   const word = /'([^'=]+)/.exec(text)?.[1] ?? '';
   const hint = guessIn(suggestion) ?? seeHelp(line);
   if (code === 'commander.unknownOption') return unknownFlag(typedFlag(word, line.argv), line, hint);
-  const problem = failure('USAGE', `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/\.$/, '')}.`, hint);
+  const problem = failure('USAGE', `${upperFirst(text).replace(/\.$/, '')}.`, hint);
   if (code === 'commander.excessArguments') return { problem, pointer: pointerFor('operands', line.verb ?? '') };
   return code === 'commander.unknownCommand' ? { problem, pointer: commandPointer(word, line.argv) } : { problem };
 }

@@ -1,7 +1,9 @@
 // The format of a policy file: that of Google's custom constraints.
+
 import * as z from 'zod/mini';
 import { messageOf, type SourcePosition } from '../core/diagnostics.ts';
 import type { Method } from '../core/policies/findings.ts';
+import { snakeCase } from '../core/text/characters.ts';
 import { didYouMean } from '../core/text/did-you-mean.ts';
 import { someText } from '../playbook/config/config-file.ts';
 import type { Findings } from '../playbook/yaml/diagnostic-collector.ts';
@@ -55,10 +57,6 @@ export const POLICY_KEYS = {
   etag: optional(REMARK, 'It has no effect.'),
 };
 type Values = ValuesOf<typeof POLICY_KEYS>;
-
-export function snakeCase(key: string): string {
-  return key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
-}
 
 const SPELLINGS: ReadonlyMap<string, string> = new Map(
   Object.keys(POLICY_KEYS).flatMap((key) => [[snakeCase(key), key] as const, [key, key] as const]),

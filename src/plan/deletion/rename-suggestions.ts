@@ -1,7 +1,14 @@
 // Notices when a step's new resource may be its old resource under another name, and suggests the line that keeps it:
 // `was:`, or `logical_id:`.
 
-import { editOfStep, editWords, inputEdit, logicalIdEdit, wordSharing } from '../../core/advised-edits.ts';
+import {
+  editOfStep,
+  editWords,
+  inputEdit,
+  logicalIdEdit,
+  templateLiteral,
+  wordSharing,
+} from '../../core/advised-edits.ts';
 import { advice, type Hint, infra, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
@@ -320,9 +327,8 @@ function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): strin
       .map((field) => ({ field, key: item.step.element?.key ?? '', former: fieldText(lastDesired, field) }))
       .filter(({ field, former }) => former !== fieldText(displayObject(desired), field)),
   );
-  const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
   const fields = [...Map.groupBy(changes, ({ field }) => field)].map(([field, group]) => {
-    const entries = group.map(({ key, former }) => `${quoted(key)}: ${quoted(former)}`);
+    const entries = group.map(({ key, former }) => `${templateLiteral(key)}: ${templateLiteral(former)}`);
     const lookup = `{{ {${entries.join(', ')}}[${expression}] | default(none) }}`;
     return `${field}: ${yamlText(expression === undefined ? (group[0]?.former ?? '') : lookup)}`;
   });

@@ -1,5 +1,6 @@
 // Gives the public text of a value that a template computes from a secret.
 
+import { templateLiteral } from '../../core/advised-edits.ts';
 import {
   BLANKED_LITERAL,
   type Blank,
@@ -67,7 +68,7 @@ export function blankFor(operands: readonly Rendered[], write: (operands: readon
       const isSecret = isSecretLeaf(member, value, [key]);
       isBlanked ||= isSecret;
       const text = isSecret ? BLANKED_LITERAL.expression : written(member);
-      return Array.isArray(value) ? text : `${quoted(key)}: ${text}`;
+      return Array.isArray(value) ? text : `${templateLiteral(key)}: ${text}`;
     });
     return Array.isArray(value) ? `[${members.join(', ')}]` : `{${members.join(', ')}}`;
   };
@@ -76,11 +77,7 @@ export function blankFor(operands: readonly Rendered[], write: (operands: readon
 }
 
 function operandText(text: PublicText): string {
-  const joined = text.map((part) => (typeof part === 'string' ? quoted(part) : part.expression)).join(' ~ ');
+  const joined = text.map((part) => (typeof part === 'string' ? templateLiteral(part) : part.expression)).join(' ~ ');
   const isSimple = text.length < 2 && (typeof text[0] !== 'object' || !joined.includes(' '));
-  return isSimple ? joined || quoted('') : `(${joined})`;
-}
-
-function quoted(text: string): string {
-  return `'${text.replace(/['\\]/g, '\\$&')}'`;
+  return isSimple ? joined || templateLiteral('') : `(${joined})`;
 }

@@ -1,4 +1,5 @@
 import type { ExplainedDefault, Explanation } from '../../core/documents/reports.ts';
+import { upperFirst } from '../../core/text/characters.ts';
 import { lastKey } from '../../core/text/last-part.ts';
 import { escapeText, wrap } from '../text.ts';
 import { unbroken } from './wrap-lines.ts';
@@ -105,7 +106,7 @@ function fieldSections(subject: string, fields: readonly FieldRow[]): string[] {
 }
 
 function factLines([key, values]: readonly [string, readonly string[]]): string[] {
-  const heading = HEADINGS[key] ?? key.replace(/^./, (first) => first.toUpperCase()).replaceAll('_', ' ');
+  const heading = HEADINGS[key] ?? upperFirst(key).replaceAll('_', ' ');
   const line = `${heading}: ${values.join(', ')}`;
   if (values.length === 0) return [];
   if (line.length <= MAX_LINE) return [line];

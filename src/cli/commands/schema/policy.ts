@@ -1,4 +1,5 @@
-import { POLICY_KEYS, snakeCase } from '../../../policy/policy-file.ts';
+import { snakeCase } from '../../../core/text/characters.ts';
+import { POLICY_KEYS } from '../../../policy/policy-file.ts';
 import { schemaText, tableSchema } from './convert.ts';
 
 /** Each key has two names, and a required one needs either. */

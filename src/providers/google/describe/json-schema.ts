@@ -3,6 +3,7 @@
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { distinctBy } from '../../../core/distinct.ts';
+import { upperFirst } from '../../../core/text/characters.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import {
   type ActionSchema,
@@ -128,7 +129,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
     ];
     if (commonKey !== undefined) return [key, described(ref('text'), fromKey(commonKey))];
     if (referred === null) return [key, schema];
-    return [key, withSentence(schema, `${referred.charAt(0).toUpperCase()}${referred.slice(1)}.`)];
+    return [key, withSentence(schema, `${upperFirst(referred)}.`)];
   };
   const input = types.define(`google.${api.name}`, () => closedObject(Object.fromEntries([...keys].map(memberOf))));
   const ofList = ['parent', ...namingOf(api).inputs, ...Object.keys(api.rules.naming.context ?? {})];

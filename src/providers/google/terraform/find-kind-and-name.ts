@@ -1,3 +1,4 @@
+import { snakeCase } from '../../../core/text/characters.ts';
 import { lastId } from '../../../core/text/last-part.ts';
 import { type JsonObject, mapMembers, once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
@@ -28,7 +29,6 @@ export type Candidate = Omit<Located, 'input'>;
 
 /** Normalises a word, so that `ip_protocol` equals `IPProtocol`. */
 export const folded = (word: string) => word.replaceAll('_', '').toLowerCase();
-export const snakeCase = (word: string) => word.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /**
  * The kinds that a type's name matches: `kms_crypto_key` is a service, then the last words of `keyRings.cryptoKeys`.

@@ -7,6 +7,7 @@ import {
   type UnmanagedQuery,
 } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
+import { upperFirst } from '../../../core/text/characters.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { actionName, kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
@@ -171,7 +172,7 @@ function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate
   return {
     key: keyOf(live, live.id),
     names: [logicalId, `${live.kind} ${logicalId}`],
-    section: definition.plural.replace(/^./, (first) => first.toUpperCase()),
+    section: upperFirst(definition.plural),
     action: actionName(definition, 'ensure'),
     tool: { logical_id: logicalId, ...(!isOurs || lacksInputs ? { resource_id: ownId } : {}) },
     input: peers.input,

@@ -1,3 +1,4 @@
+import { upperFirst } from '../../../core/text/characters.ts';
 import type { Keys } from '../../../core/value-paths.ts';
 import type { Value } from '../../../core/values/value.ts';
 
@@ -64,7 +65,7 @@ export const SHORT_COLUMNS: ColumnStyle = {
 };
 
 function camelCase(keys: Keys): string {
-  return keys.map((key, index) => (index === 0 ? key : key.replace(/^./, (first) => first.toUpperCase()))).join('');
+  return keys.map((key, index) => (index === 0 ? key : upperFirst(key))).join('');
 }
 
 /** Cuts texts such as `pool[web/app]` into pieces, so that only `web` needs a column if they differ only there. */

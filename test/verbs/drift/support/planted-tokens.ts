@@ -1,9 +1,9 @@
 // Google's resources with a token in each field of free text. The fields come from the API tables, so none is forgotten.
 
+import { snakeCase } from '../../../../src/core/text/characters.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf } from '../../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import { Field } from '../../../../src/providers/google/generic/model/field.ts';
-import { snakeCase } from '../../../../src/providers/google/terraform/find-kind-and-name.ts';
 import { stored } from '../../../support/scenes/terraform-states.ts';
 import { SHOP } from '../../../support/scenes/watching.ts';
 

@@ -1,6 +1,7 @@
 // A live import takes its values from Google. This file adds each value of the offline step that Google does not
 // contradict.
 
+import { snakeCase } from '../../../../core/text/characters.ts';
 import { eachLeaf, fieldKeys, isAtOrBelow, isBelow, isPosition, mapLeaves } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, memberOf, objectOf } from '../../../../core/values/value.ts';
@@ -8,7 +9,7 @@ import { type Attribute, type Attributes, WHY } from '../../definition/terraform
 import { isUnspecified } from '../../generic/merge/scalars.ts';
 import type { Field } from '../../generic/model/field.ts';
 import { relativeName, singular } from '../../tables/names.ts';
-import { locatingKeys, snakeCase } from '../find-kind-and-name.ts';
+import { locatingKeys } from '../find-kind-and-name.ts';
 import { TYPES } from '../service-rules.ts';
 import { pairOf, type Setting, settingsOf } from './completeness-check.ts';
 

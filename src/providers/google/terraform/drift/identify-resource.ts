@@ -2,6 +2,7 @@
 
 import type { Identity, RecordedResource } from '../../../../core/documents/terraform-records.ts';
 import type { Identified } from '../../../../core/steps/action-spec.ts';
+import { snakeCase } from '../../../../core/text/characters.ts';
 import { lastId } from '../../../../core/text/last-part.ts';
 import { textsIn } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
@@ -18,7 +19,6 @@ import { joiningOf } from '../convert/merge-into-holder.ts';
 import { withPartsOfId } from '../convert/read-attributes.ts';
 import { draftsOf, isGeneric, withSecretsHidden } from '../convert/resource-to-steps.ts';
 import { typeOf } from '../convert/translate-state.ts';
-import { snakeCase } from '../find-kind-and-name.ts';
 import { PARTS, WRITTEN_TYPES } from '../service-rules.ts';
 import { claimOf } from './owned-by-state.ts';
 import { collectionOf } from './stored-fields.ts';
