@@ -137,6 +137,24 @@ export function fieldKeys(keys: Keys): Keys {
   return keys.filter((key) => !isPosition(key));
 }
 
+/** The keys without the positions of lists. Unlike `fieldKeys`, it keeps a map's key that is a number. */
+export function fieldKeysIn(root: Value, keys: Keys): Keys {
+  return keys.filter((_, depth) => !Array.isArray(memberAt(root, keys.slice(0, depth))));
+}
+
+/** The keys up to the first list, which a request sends whole: `['containers', '0', 'image']` gives `['containers']`. */
+export function beforeFirstPosition(keys: Keys): Keys {
+  return keys.some(isPosition) ? keys.slice(0, keys.findIndex(isPosition)) : keys;
+}
+
+/** `['containers', '0', 'image']` gives `containers[0].image`. */
+export function indexedPath(keys: Keys): string {
+  return keys
+    .map((key) => (isPosition(key) ? `[${key}]` : `.${key}`))
+    .join('')
+    .replace(/^\./, '');
+}
+
 /** `['containers', '0', 'image']` gives `containers.image`. */
 export function dottedPath(keys: Keys): string {
   return fieldKeys(keys).join('.');
@@ -344,4 +362,9 @@ export function pathKeys(path: string): readonly string[] {
 export function keysIn(value: Value | undefined): string[] {
   if (Array.isArray(value)) return value.flatMap(keysIn);
   return isMap(value) ? Object.entries(value).flatMap(([key, member]) => [key, ...keysIn(member)]) : [];
+}
+
+/** The longest of the `outers` that `path` is at or below. Empty if there is none. */
+export function innermostAround(path: string, outers: Iterable<string>): string {
+  return [...outers].filter((one) => isAtOrBelow(path, one)).sort((a, b) => b.length - a.length)[0] ?? '';
 }

@@ -1,5 +1,5 @@
 import { type Baseline, UNRECORDED } from '../log/facts.ts';
-import { isAtOrBelow, type Keys, mapLeaves, memberAt, textsIn, withValue } from '../value-paths.ts';
+import { innermostAround, isAtOrBelow, type Keys, mapLeaves, memberAt, textsIn, withValue } from '../value-paths.ts';
 import { holdsHiddenSetting, REDACTED } from '../values/redaction-marks.ts';
 import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
@@ -421,9 +421,7 @@ function withoutMarks(remembered: Json, others: readonly Json[] = []): Json {
  * it by now, it is never watched, or it is inside a list element that is gone.
  */
 function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Keys | null {
-  const [element = ''] = [...elements.keys()]
-    .filter((one) => isAtOrBelow(path, one))
-    .sort((a, b) => b.length - a.length);
+  const element = innermostAround(path, elements.keys());
   if (skipped.has(path) || [...skipped].some((one) => one.length > element.length && isAtOrBelow(path, one)))
     return null;
   return [...(elements.get(element) ?? []), ...path.slice(element.length).split('.').filter(Boolean)];

@@ -7,7 +7,7 @@ import { distinctBy } from '../../core/distinct.ts';
 import type { UnsentEdit } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
-import { eachLeaf, isPosition, isRelated, type Keys, memberAt } from '../../core/value-paths.ts';
+import { eachLeaf, fieldKeysIn, isPosition, isRelated, type Keys, memberAt } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import {
   displayObject,
@@ -37,7 +37,8 @@ export function editsOf(
   const unsent = editsToSend(lastDesired, claim.memory);
   const fresh = knownEdits(lastDesired, desired);
   const isFresh = ({ keys }: InputEdit) => fresh.some((edit) => overlap(edit.keys, keys));
-  const isOpen = ({ field }: InputEdit) => unsent.some(({ keys }) => isRelated(fieldOf(lastDesired, keys), field));
+  const isOpen = ({ field }: InputEdit) =>
+    unsent.some(({ keys }) => isRelated(fieldKeysIn(lastDesired, keys).join('.'), field));
   const sinceInForce = unsent.length === 0 ? fresh : knownEdits(valuesInForce(lastDesired, unsent), desired);
   const edits = sinceInForce.flatMap((edit) =>
     isFresh(edit) || isOpen(edit) ? { ...edit, isRecorded: !isFresh(edit) } : [],
@@ -55,7 +56,7 @@ export function editsIn(
 ): readonly InputEdit[] {
   return (unsent ?? []).map(({ keys, former }) => ({
     keys,
-    field: fieldOf(desired, keys),
+    field: fieldKeysIn(desired, keys).join('.'),
     before: hideLike(former, [memberAt(step, keys)]),
     after: memberAt(desired, keys) ?? null,
   }));
@@ -100,9 +101,4 @@ function newNulls(former: Json, declared: JsonObject): readonly InputEdit[] {
       edits.push({ keys, field: keys.join('.'), before: REDACTED, after: null });
   });
   return edits;
-}
-
-/** The dotted path of these keys. A map's key may be a number, so only the values tell which keys are positions. */
-function fieldOf(values: Json, keys: Keys): string {
-  return keys.filter((_, depth) => !Array.isArray(memberAt(values, keys.slice(0, depth)))).join('.');
 }

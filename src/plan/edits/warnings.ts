@@ -7,7 +7,7 @@ import { advice, infra, PLAYBOOK, type Word } from '../../core/command-hints.ts'
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
-import { isPosition, type Keys } from '../../core/value-paths.ts';
+import { indexedPath, type Keys } from '../../core/value-paths.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
 
@@ -72,17 +72,10 @@ export function unsentWarnings(run: PlannedStep, unsent: readonly { edit: InputE
   return [...Map.groupBy(unsent, ({ why }) => why.reason).values()].flatMap((same) => {
     const [first] = same;
     if (first === undefined) return [];
-    const detail = `${shortList(same.map(({ edit }) => writtenPath(edit.keys)))}: ${first.why.reason}`;
+    const detail = `${shortList(same.map(({ edit }) => indexedPath(edit.keys).replace(/^@/, '')))}: ${first.why.reason}`;
     const source = placeOf(run.item.step, first.edit.keys);
     return diagnostic('EDIT_NOT_SENT', detail, { ...waysFor(run, first.why), source });
   });
-}
-
-function writtenPath(keys: Keys): string {
-  return keys
-    .map((key) => (isPosition(key) ? `[${key}]` : `.${key}`))
-    .join('')
-    .replace(/^\.@?/, '');
 }
 
 function placeOf(step: Step, keys: Keys) {

@@ -4,7 +4,7 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
-import { differingPlaces, isPosition, type Keys, memberAt, withValue } from '../../core/value-paths.ts';
+import { beforeFirstPosition, differingPlaces, type Keys, memberAt, withValue } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
@@ -62,7 +62,7 @@ function withArrivedValues(
   const edits = editsOf(claim, sent);
   const missing = edits.filter((edit) => !read.isReturned(edit.keys) || !read.shows(edit));
   return edits.reduce((values, { keys }) => {
-    const place = keys.some(isPosition) ? keys.slice(0, keys.findIndex(isPosition)) : keys;
+    const place = beforeFirstPosition(keys);
     const value = memberAt(sent, place);
     const hasArrived = value != null && !holdsHidden(value) && !missing.some((edit) => overlap(edit.keys, place));
     return hasArrived ? withValue(values, place, value) : values;

@@ -5,9 +5,7 @@ import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { type Misfit, misfit, type ResultShape } from '../../core/steps/result-shape.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { nearest } from '../../core/text/did-you-mean.ts';
-import { isPosition } from '../../core/value-paths.ts';
-
-type Keys = readonly string[];
+import { indexedPath, isPosition, type Keys } from '../../core/value-paths.ts';
 
 export interface Referred {
   readonly step: Step;
@@ -25,11 +23,6 @@ const membersOf = (shape: ResultShape | undefined) => (typeof shape === 'object'
 const plain = (key: string) => key.replaceAll('_', '').toLowerCase();
 const wordsOf = (key: string) =>
   key.split(/_|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase().replace(/e?s+(?:es)?$/, ''));
-const pathText = (keys: Keys) =>
-  keys
-    .map((key) => (isPosition(key) ? `[${key}]` : `.${key}`))
-    .join('')
-    .slice(1);
 
 /** The hint for a reference to a `path` that the step's result never has: the path that was probably meant. */
 export function resultHint({ step, action, shape }: Referred, path: Keys, wrong: Misfit): Hint {
@@ -41,7 +34,7 @@ export function resultHint({ step, action, shape }: Referred, path: Keys, wrong:
   const isWrapped = nearest(first, ['resource']) !== null || (WRAPPERS.includes(first) && rest.length > 0);
   const fields = isWrapped ? rest : path;
   const byName = action?.hasFullName ? nameFor(fields, action, resource) : null;
-  if (byName !== null) return `write \`${byName}\` in place of ${pathText(path)}`;
+  if (byName !== null) return `write \`${byName}\` in place of ${indexedPath(path)}`;
   const deep = { keys: { ...membersOf(resource), ...action?.fieldMarks?.fieldShapes?.() } };
   const meant = misfit(resource, fields) === null ? fields : mended(deep, fields);
   const guesses = (meant ? [meant] : pathsTo(deep, fields)).map((one) => `"${difference(path, ['resource', ...one])}"`);
@@ -55,7 +48,7 @@ export function resultHint({ step, action, shape }: Referred, path: Keys, wrong:
 /** The one key that differs, else the whole path. */
 function difference(written: Keys, meant: Keys): string {
   const changed = meant.filter((key, index) => key !== written[index]);
-  return pathText(changed.length === 1 && written.length === meant.length ? changed : meant);
+  return indexedPath(changed.length === 1 && written.length === meant.length ? changed : meant);
 }
 
 function expressionOf({ segments, name }: Step): string {

@@ -2,7 +2,7 @@
 // resource gets none.
 
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import { isRelated, itemsAt, type Keys, memberAt, withoutPositions } from '../../../core/value-paths.ts';
+import { fieldKeysIn, isRelated, itemsAt, type Keys, memberAt, withoutPositions } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { jsonEquals, objectOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 
@@ -31,7 +31,7 @@ export function writesAnew({ write, live, desired }: NamingStep, path: Keys): bo
   const { diff, leaves } = live.change;
   const [top = ''] = path;
   if (!Object.hasOwn(diff, top)) return false;
-  const keys = path.filter((_, at) => !Array.isArray(memberAt(desired, path.slice(0, at))));
+  const keys = fieldKeysIn(desired, path);
   const field = keys.join('.');
   const changed = leaves.filter((leaf) => leaf.field === top).map((leaf) => withoutPositions(leaf.path));
   if (changed.length > 0 && !changed.some((other) => isRelated(other, field))) return false;

@@ -5,7 +5,7 @@ import { baselineOf, KEY_MARKS, type Setting } from '../../../core/changes/basel
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { mayBeCredential } from '../../../core/secrets/secret-forms.ts';
 import { isHeldBack } from '../../../core/secrets/secret-keys.ts';
-import { eachLeaf, isAtOrBelow, type Keys, memberAt } from '../../../core/value-paths.ts';
+import { eachLeaf, fieldKeysIn, isAtOrBelow, type Keys, memberAt } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
@@ -199,7 +199,7 @@ function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
     const text = String(leaf);
     const looksSecret = (free.includes(String(keys[0])) && isHeldBack(leaf, desired, keys)) || mayBeCredential(text);
     if (looksSecret && text.length >= SHORTEST_COPY) secrets.push(text);
-    const members = keys.filter((_, at) => !Array.isArray(memberAt(desired, keys.slice(0, at))));
+    const members = fieldKeysIn(desired, keys);
     if (looksSecret || isMarked(text, keys)) sensitive.push(members.join('.'));
   });
   return { sensitive: [...new Set(sensitive)], secrets };

@@ -14,6 +14,7 @@ import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts
 import {
   eachLeaf,
   elementAtEnd,
+  innermostAround,
   isAtOrBelow,
   type Keys,
   memberAt,
@@ -226,9 +227,7 @@ class Undoing {
   /** The fields from the innermost declared list element down to `path`. It ends early at a field that the API lacks. */
   #placesAlong(path: string, liveKeys?: Keys): readonly FieldPlace[] {
     const { elements, declaredKeys } = this.#walked;
-    const [element = ''] = [...declaredKeys.keys()]
-      .filter((one) => isAtOrBelow(path, one))
-      .sort((a, b) => b.length - a.length);
+    const element = innermostAround(path, declaredKeys.keys());
     const [live = [], declared = []] = [elements.get(element), declaredKeys.get(element)];
     const field = this.#input.schema.atKeys(live);
     const places: FieldPlace[] = [];

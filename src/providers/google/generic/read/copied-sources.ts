@@ -8,7 +8,7 @@ import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
-import { isAtOrBelow, isPosition, type Keys, valuesAt } from '../../../../core/value-paths.ts';
+import { beforeFirstPosition, isAtOrBelow, type Keys, valuesAt } from '../../../../core/value-paths.ts';
 import { withLikely } from '../../../../core/values/declared-results.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import {
@@ -68,7 +68,7 @@ function followedValues({ rules, createOnly, namedCreateOnly, schema, fields, de
     .filter(isFollowed)
     .flatMap((path) => valuesAt(desired, path.split('.')))
     .filter(({ keys }) => !isInsideNamed(namedCreateOnly, schema, fields, keys))
-    .map(({ value, keys }) => ({ value, sentAs: sentPart(keys), store }));
+    .map(({ value, keys }) => ({ value, sentAs: beforeFirstPosition(keys), store }));
 }
 
 /** The names of the steps that upload the sources which wait for a result. They match if they wait for the same one. */
@@ -93,11 +93,6 @@ function awaitedSources(resource: Resource, { dependencies }: Target): readonly 
       uploads.find(({ address }) => referencesIn(value).some((ref) => ref.address === address));
     return upload === undefined ? [] : { object: objectOfUpload(upload), sentAs, store };
   });
-}
-
-/** A request sends a list whole, so the keys end at the first one. */
-function sentPart(keys: Keys): Keys {
-  return keys.some(isPosition) ? keys.slice(0, keys.findIndex(isPosition)) : keys;
 }
 
 /** The sources that an update deploys again. */

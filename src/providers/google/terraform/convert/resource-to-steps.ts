@@ -1,7 +1,7 @@
 import { namedValueAt } from '../../../../core/secrets/env-and-header-values.ts';
 import { mayBeCredential } from '../../../../core/secrets/secret-forms.ts';
 import { isHeldBack, isSecretLeaf } from '../../../../core/secrets/secret-keys.ts';
-import { eachLeaf, mapLeaves, memberAt } from '../../../../core/value-paths.ts';
+import { eachLeaf, fieldKeysIn, mapLeaves } from '../../../../core/value-paths.ts';
 import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 import type { Attributes, TranslatedStep } from '../../definition/terraform-attributes.ts';
@@ -87,7 +87,7 @@ export function webhooksIn({ input }: TranslatedStep) {
   const found: { readonly text: string; readonly path: string | null }[] = [];
   eachLeaf(input, (leaf, keys) => {
     if (!isWebhook(leaf, input, keys)) return;
-    const names = keys.filter((_, at) => !Array.isArray(memberAt(input, keys.slice(0, at))));
+    const names = fieldKeysIn(input, keys);
     found.push({ text: String(leaf), path: namedValueAt(input, keys) === null ? names.join('.') : null });
   });
   return found;

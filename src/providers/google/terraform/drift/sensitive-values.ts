@@ -5,7 +5,15 @@
 import { isInArguments, isInNamedValue, isPlainWord } from '../../../../core/secrets/env-and-header-values.ts';
 import { Secret, STORED } from '../../../../core/secrets/secret.ts';
 import { redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
-import { isAtOrBelow, isRelated, type Keys, mapLeaves, memberAt, placeText } from '../../../../core/value-paths.ts';
+import {
+  fieldKeysIn,
+  isAtOrBelow,
+  isRelated,
+  type Keys,
+  mapLeaves,
+  memberAt,
+  placeText,
+} from '../../../../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -65,7 +73,7 @@ function withMarksRestored(resource: Translated, opened: readonly string[]): Tra
     const { root, dangerous } = schemaOf(step, resource.instance);
     const input = mapLeaves(step.input, (leaf, keys) => {
       if (typeof leaf !== 'string' || !opened.includes(leaf)) return leaf;
-      const fields = fieldsOf(step.input, keys);
+      const fields = fieldKeysIn(step.input, keys);
       const isSetting = root?.has(keys[0] ?? '') && !dangerous.some((path) => isRelated(path, fields.join('.')));
       return isSetting || isInNamedValue(fields) || isInArguments(fields) ? REDACTED : leaf;
     });
@@ -138,13 +146,10 @@ function isSwitchItem({ input }: TranslatedStep, instance: Instance): boolean {
   );
 }
 
-const fieldsOf = (input: Json, keys: Keys) =>
-  keys.filter((_, at) => !Array.isArray(memberAt(input, keys.slice(0, at))));
-
 /** The clear input without its secrets, and without the marked texts that Google keeps letter by letter. */
 function withTextsHidden(clear: TranslatedStep, hidden: JsonObject, { root, dangerous }: Schema): JsonObject {
   const input = mapLeaves(withOnlyWebhooksOpen(clear).input, (leaf, keys) => {
-    const [stored, fields, field] = [memberAt(hidden, keys), fieldsOf(clear.input, keys), root?.atKeys(keys)];
+    const [stored, fields, field] = [memberAt(hidden, keys), fieldKeysIn(clear.input, keys), root?.atKeys(keys)];
     if (field?.isSecret) return REDACTED;
     const isMarked = isHidden(stored) || (leaf === '' && stored === undefined);
     if (!isMarked || dangerous.some((path) => isRelated(path, fields.join('.')))) return leaf;
@@ -161,7 +166,7 @@ function differingPaths(hidden: JsonObject, opened: JsonObject, { root, dangerou
     if (isHidden(after) || jsonEquals(before, after)) return [];
     if (isJsonObject(before) && isJsonObject(after))
       return keysOfBoth(before, after).flatMap((key) => differing([...keys, key]));
-    const path = fieldsOf(opened, keys).join('.');
+    const path = fieldKeysIn(opened, keys).join('.');
     if (root === null || !Array.isArray(before) || !Array.isArray(after) || before.length !== after.length)
       return [path];
     const inner = after.flatMap((_, at) => differing([...keys, String(at)]));
