@@ -21,6 +21,7 @@ import {
 } from '../core/values/value.ts';
 import type { PlanRequest } from './engine-ports.ts';
 import type { PlanAhead } from './plan-needed-outputs.ts';
+import { addressesOfReads } from './prepare/awaited-reads.ts';
 import { resolveOutput } from './prepare/outputs.ts';
 import { positionOf, type Results } from './prepare/references.ts';
 import type { StepRun } from './step-run.ts';
@@ -82,8 +83,7 @@ export function awaitingOtherStacks({ steps }: Playbook, stack: string): readonl
 }
 
 export function usersOfReads({ steps }: Playbook, catalogues: Catalogues): readonly Step[] {
-  const isRead = ({ provider, action }: Step) => catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
-  const reads = new Set(steps.filter(isRead).map(({ address }) => address));
+  const reads = addressesOfReads(steps, catalogues);
   return steps.filter((step) => refersTo(step, (address) => reads.has(address)));
 }
 

@@ -1,5 +1,5 @@
 import type { SourcePosition } from '../core/diagnostics.ts';
-import type { PlanStep } from '../core/documents/plan.ts';
+import type { ApplyReport, Plan, PlanStep } from '../core/documents/plan.ts';
 import { namesNobody } from '../core/steps/authoritative-grants.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { Hold } from '../core/steps/hold-reasons.ts';
@@ -67,4 +67,9 @@ export function acceptedLines(playbook: Playbook, adopted: readonly PlanStep[], 
       return { address, field, source: place, declared: desired, accepted: actual };
     });
   });
+}
+
+/** Whether a plan would adopt the step's resource, or a run has. */
+export function isAdopting(step: (Plan | ApplyReport)['steps'][number]): boolean {
+  return step.held === null && ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt');
 }

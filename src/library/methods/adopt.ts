@@ -1,7 +1,7 @@
 import { failure } from '../../core/diagnostics.ts';
 import { type ApplyReport, isPending, type Plan } from '../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../core/documents/playbook-edit.ts';
-import { type AcceptedLine, acceptedLines } from '../../verbs/adopt.ts';
+import { type AcceptedLine, acceptedLines, isAdopting } from '../../verbs/adopt.ts';
 import { applyCommandFor } from '../hints/next-command.ts';
 import { type Applied, planOrApply, runOnLiveResources } from '../run/apply-plan.ts';
 import type { Call } from '../run/call.ts';
@@ -35,10 +35,7 @@ export async function adopt(call: Call): Promise<AdoptResult> {
 }
 
 function differingLines({ loaded, catalogues }: PlaybookRun, { steps }: Plan | ApplyReport): readonly AcceptedLine[] {
-  const adopted = steps.filter(
-    (step) => step.held === null && ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'),
-  );
-  return acceptedLines(loaded.playbook, adopted, catalogues);
+  return acceptedLines(loaded.playbook, steps.filter(isAdopting), catalogues);
 }
 
 function confirmingCommand(run: PlaybookRun, { digest, steps }: Plan | ApplyReport): string | null {

@@ -40,7 +40,7 @@ import {
 } from './grants-with-unknowns.ts';
 import { isRenamable, type Ownership, type ResourceKey, soleAccessOf } from './resource-index.ts';
 import { isRecordOf } from './step-records.ts';
-import { type LinkedStep, StepResources } from './step-resources.ts';
+import { type LinkedStep, StepResources, uniqueNameOf } from './step-resources.ts';
 
 /**
  * Where a step is, as seen from a run. A step of the run's stack is `unplanned` if it is in another playbook, or if a
@@ -205,7 +205,7 @@ export class StepMatcher {
   readonly #meantBy = once((item: LinkedStep): Owned | null => {
     const owned = this.resources.ownedOf(item) ?? this.#withGivenId(item)[0];
     if (owned !== undefined) return owned;
-    const name = uniqueNameOf(item, item.declaration.desired);
+    const name = uniqueNameOf(item);
     return name === null ? null : (this.#byUniqueName().get(name) ?? null);
   });
 
@@ -350,11 +350,6 @@ export class StepMatcher {
 /** Whether the step has applied the claim last. A step without a stack may have been applied in any. */
 function hasApplied(item: LinkedStep, claim: Owned): boolean {
   return isRecordOf({ ...item, stack: item.stack ?? claim.stack }, claim, claim.resourceType);
-}
-
-function uniqueNameOf({ catalogue, spec, declaration: { urn } }: LinkedStep, values: ValueObject): string | null {
-  if (urn === null) return null;
-  return catalogue.deletion.uniqueName({ resourceType: spec.resourceType, urn, lastDesired: displayObject(values) });
 }
 
 /** Whether the field is part of the resource's identity. For a kind that can be renamed, every field counts. */

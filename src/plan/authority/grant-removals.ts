@@ -123,7 +123,7 @@ function loggedGrants({ ownership, openIntents }: PlanContext): LoggedGrants {
     lastDesired: fact.desired,
   }));
   const grants = [...ownership.model.owned.values(), ...open.filter(({ verb }) => verb === 'delete')]
-    .filter((one) => ownership.hasTrait(one, 'isGrant') || ownership.hasTrait(one, 'membership'))
+    .filter((one) => ownership.givesAccess(one))
     .map(({ urn, resourceType, lastDesired }) => {
       const fields = objectOf(lastDesired);
       const membership = ownership.catalogueOf(urn)?.traitsOf(resourceType).membership?.(fields);

@@ -87,9 +87,7 @@ export async function declaredAccess(request: AccessRequest, reach: Reach): Prom
   const stacks = stacksOfPlaybooks([playbook], options);
   const listed = reach === 'listed stacks' ? await listedDeclarers({ ...request, target, stacks }) : null;
   const declarers = [...all.flatMap((one) => one.declarers), ...(listed?.declarers ?? [])];
-  const claims = [...ownership.model.owned.values()]
-    .filter((one) => ownership.hasTrait(one, 'isGrant') || ownership.hasTrait(one, 'membership'))
-    .flatMap(claimsOn);
+  const claims = [...ownership.model.owned.values()].filter((one) => ownership.givesAccess(one)).flatMap(claimsOn);
   const givers = await withValues(request, declarers);
   const { byKey, byLog, unapplied, holders } = indexSteps(ownership, givers, new Set(listed?.declarers), claims);
   const steps = declarers.map(({ item }) => item);

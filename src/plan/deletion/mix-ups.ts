@@ -105,7 +105,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
     const bySteps = Map.groupBy(pruned, writtenStepOf);
     // A grant's URN says least about its step.
     const toList = [...bySteps.values()].flatMap(
-      (own) => own.find((owned) => !givesAccess(ownership, owned)) ?? own.slice(0, 1),
+      (own) => own.find((owned) => !ownership.givesAccess(owned)) ?? own.slice(0, 1),
     );
     return { stack, playbook, sign, pruned, toList };
   });
@@ -143,7 +143,7 @@ function renamedSteps({ context, stack, lost, successorsOf, isUsed }: Holdings):
 
 function emptyLoops({ context, playbook, lost }: Holdings): readonly Sign[] {
   return (playbook.emptyLoops ?? []).flatMap((loop) => {
-    const resources = lost.filter((owned) => isWithin(owned.step, loop) && !givesAccess(context.ownership, owned));
+    const resources = lost.filter((owned) => isWithin(owned.step, loop) && !context.ownership.givesAccess(owned));
     const { size } = new Set(
       resources.map(({ step }) => /^\[.*?\](?=[[/]|$)/.exec(step?.slice(loop.length) ?? '')?.[0]),
     );
@@ -154,7 +154,7 @@ function emptyLoops({ context, playbook, lost }: Holdings): readonly Sign[] {
 
 /** More than half of the steps that have resources lose them all. */
 function mostSteps({ context: { ownership }, lost: allLost, kept: allKept, declared }: Holdings): readonly Sign[] {
-  const counts = (owned: Owned) => !givesAccess(ownership, owned);
+  const counts = (owned: Owned) => !ownership.givesAccess(owned);
   const kept = new Set(allKept.filter(counts).map(writtenStepOf));
   const resources = allLost.filter((owned) => counts(owned) && !kept.has(writtenStepOf(owned)));
   const emptied = [...new Set(resources.map(writtenStepOf))];
@@ -171,10 +171,6 @@ function mostSteps({ context: { ownership }, lost: allLost, kept: allKept, decla
 /** The step as the playbook's file has it: a whole loop, or a whole module. */
 function writtenStepOf({ step, urn }: Owned): string {
   return step === null ? urn : withoutKeys(outermostUse(step) ?? step);
-}
-
-function givesAccess(ownership: Ownership, resource: Placed): boolean {
-  return ownership.hasTrait(resource, 'isGrant') || ownership.hasTrait(resource, 'membership');
 }
 
 function differsOnlyInMember(ownership: Ownership, owned: Owned, successor: Declared): boolean {

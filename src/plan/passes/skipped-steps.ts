@@ -50,8 +50,7 @@ function openEditsOf({ address, source }: Step, claim: Owned): readonly Diagnost
 
 /** One note for the resources of a skipped step, and a warning for each of its grants, which stay in effect. */
 function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]): readonly Diagnostic[] {
-  const givesAccess = (claim: Owned) => ownership.hasTrait(claim, 'isGrant') || ownership.hasTrait(claim, 'membership');
-  return [...Map.groupBy(claims, (claim) => (givesAccess(claim) ? claim : null))].map(([grant, group]) => {
+  return [...Map.groupBy(claims, (claim) => (ownership.givesAccess(claim) ? claim : null))].map(([grant, group]) => {
     const urns = group.map(({ urn }) => urn);
     const [urn = null, it] = urns.length === 1 ? [urns[0], 'it'] : [null, 'them'];
     const effect = grant === null ? '' : ', which stays in effect';

@@ -40,8 +40,7 @@ export function awaitedReads(
 ): ReadonlyMap<string, readonly string[]> {
   const refusals = Map.groupBy(diagnostics.filter(isRefusedResult), ({ address }) => address);
   if (refusals.size === 0) return new Map();
-  const isRead = ({ provider, action }: Step) => catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
-  const reads = new Set(steps.filter(isRead).map(({ address }) => address));
+  const reads = addressesOfReads(steps, catalogues);
   const readsAt = (step: Step, { source }: Diagnostic) => {
     const all = unknownsIn({ input: step.input, ...step.modifiers });
     const refused = all.filter(({ path }) => jsonEquals(positionOf(step, path), source));
@@ -105,4 +104,9 @@ export function lateIdentities(
       return [];
     return catalogue.urnOf(declaration, { ...displayObject(desired), [field]: value }) === null ? { field, late } : [];
   });
+}
+
+export function addressesOfReads(steps: readonly Step[], catalogues: Catalogues): ReadonlySet<string> {
+  const isRead = ({ provider, action }: Step) => catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
+  return new Set(steps.filter(isRead).map(({ address }) => address));
 }

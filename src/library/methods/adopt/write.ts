@@ -20,6 +20,7 @@ import type { EditedFile } from '../../../playbook/edit/verify-edits.ts';
 import type { PlanSource } from '../../../playbook/files/playbook-files.ts';
 import { hasHiddenWord, planTexts } from '../../../playbook/files/storable-sets.ts';
 import { type TokenOf, writtenTokens } from '../../../playbook/secrets/tokens.ts';
+import { isAdopting } from '../../../verbs/adopt.ts';
 import { knownTokens } from '../../playbooks/credential-names.ts';
 import { loadPlaybook } from '../../playbooks/load-playbook.ts';
 import { stackWorkloads } from '../../playbooks/resolve-stack-flag.ts';
@@ -79,10 +80,6 @@ function undeclaredValues(run: PlaybookRun, { steps }: Plan | ApplyReport): read
         step && (newKeys ?? of) === undefined && danger !== 'new-code' ? additionFor(run, step, path, actual) : null,
     }));
   });
-}
-
-function isAdopting(step: (Plan | ApplyReport)['steps'][number]): boolean {
-  return step.held === null && ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt');
 }
 
 /**
