@@ -51,3 +51,8 @@ export function overlaps(one: Cidr, other: Cidr): boolean {
 export function contains(outer: Cidr, inner: Cidr): boolean {
   return outer.bits === inner.bits && outer.first <= inner.first && inner.last <= outer.last;
 }
+
+/** One address, as the range that has only it. */
+export function parseAddress(text: string): Cidr | null {
+  return parseCidr(`${text}/${text.includes(':') ? 128 : 32}`);
+}

@@ -21,13 +21,14 @@ import { propertiesOf } from '../../kit/input-schema.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { SCALARS } from '../generic/input/validate.ts';
+import { collectionPaths } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import type { Rules } from '../generic/model/kind-rules.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { referenceAt } from '../generic/model/references.ts';
 import { validatedIn } from '../generic/model/value-limits.ts';
 import { kindsOfPath } from '../tables/names.ts';
-import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { serviceNames } from '../tables/tables.ts';
 import { type Describe, describeInput } from './field-descriptions.ts';
 import { limitWords } from './limit-words.ts';
 import { keysByInput, referenceTrait } from './short-form.ts';
@@ -64,8 +65,7 @@ function knownService(given: string): string {
 function otherActions(actions: readonly ActionSchema[]): string[] {
   const inUse = new Set(actions.map(({ name }) => name.split('.')[1]));
   const patternOf = (service: string) => {
-    const paths = versionsOf(service).flatMap((version) => Object.keys(tableOf(service, version).collections));
-    const kinds = [...new Set(paths.flatMap(kindsOfPath))].join('|').replaceAll('.', '\\.');
+    const kinds = [...new Set(collectionPaths(service).flatMap(kindsOfPath))].join('|').replaceAll('.', '\\.');
     return `^google\\.${service}\\.(${kinds})\\.${VERB}$`;
   };
   const others = serviceNames().filter((service) => !inUse.has(service));

@@ -3,7 +3,7 @@
 import { type CommonKeys, PLACE_KEYS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, mapMembers, omit, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { isZone, projectOf, regionOf } from '../tables/names.ts';
-import { REGION } from './environment-values.ts';
+import { byFrequency, REGION } from './environment-values.ts';
 import { inPieces, labelsIn, shortTool } from './inputs.ts';
 import { keysUsedBy, refusedAmong } from './same-meaning.ts';
 import { inputOf } from './step-accessors.ts';
@@ -68,21 +68,15 @@ function placesOf(tools: readonly ValueObject[]): CommonKeys {
     return /^[a-z]/.test(id) ? id : [];
   });
   const places = inputs.flatMap((input) => ['region', 'zone', 'location'].map((key) => textAt(input, key)));
-  const [project, count] = mostFrequent(projects);
-  const [region] = mostFrequent(places.filter((place) => IS_REGION.test(place)));
-  const [zone] = mostFrequent(places.filter((place) => isZone(place) && IS_REGION.test(regionOf(place))));
+  const [project = ''] = byFrequency(projects);
+  const count = projects.filter((one) => one === project).length;
+  const [region = ''] = byFrequency(places.filter((place) => IS_REGION.test(place)));
+  const [zone = ''] = byFrequency(places.filter((place) => isZone(place) && IS_REGION.test(regionOf(place))));
   return {
     ...(project && 2 * count > projects.length && { project }),
     ...(region && { region }),
     ...(zone && { zone }),
   };
-}
-
-function mostFrequent(values: readonly string[]): readonly [string, number] {
-  const [[value = '', all = []] = []] = [...Map.groupBy(values, (one) => one)].sort(
-    ([, a], [, b]) => b.length - a.length,
-  );
-  return [value, all.length];
 }
 
 function sharedLabels(tools: readonly ValueObject[]): ValueObject | undefined {

@@ -141,7 +141,8 @@ function matchesIn(texts: readonly Text[], pattern: RegExp): string[] {
   return byFrequency(texts.flatMap(({ text }) => [...text.matchAll(pattern)].map(([, a, b]) => a ?? b ?? '')));
 }
 
-function byFrequency(values: readonly string[]): string[] {
+/** The distinct values, the most frequent one first. */
+export function byFrequency(values: readonly string[]): string[] {
   return [...Map.groupBy(values, (value) => value)].sort(([, a], [, b]) => b.length - a.length).map(([value]) => value);
 }
 

@@ -10,9 +10,15 @@ import {
   unlessUntranslatable,
   WHY,
 } from '../definition/terraform-attributes.ts';
-import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
+import {
+  type ApiKind,
+  type Collection,
+  collectionPaths,
+  kindNames,
+  mayOmitName,
+} from '../generic/model/collections.ts';
 import { idsIn, kindsOfPath, ownerOf, parentNameOf, relativeName, showPattern, singular } from '../tables/names.ts';
-import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { serviceNames } from '../tables/tables.ts';
 import { definitionOf } from './argument-table.ts';
 import { IDS_AS_NAMES, SERVICES, TYPES } from './service-rules.ts';
 
@@ -180,8 +186,7 @@ function kindsNaming(id: string, type: string): readonly ApiKind[] {
   const ofType = [...servicesOf(type).map(({ service }) => service), ...serviceNames().filter((one) => one === own)];
   const likely = host === undefined ? [...new Set(ofType)] : [host];
   const kindsIn = (service: string) =>
-    versionsOf(service)
-      .flatMap((version) => Object.keys(tableOf(service, version).collections))
+    collectionPaths(service)
       .filter((path) => /[a-z]/.test(path) && idsIn(name, path) !== null)
       .flatMap((path) => GENERIC_KINDS.named(`${service}.${kindsOfPath(path)[0]}`)?.api ?? []);
   const near = likely.flatMap(kindsIn);

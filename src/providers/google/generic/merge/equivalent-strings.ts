@@ -2,7 +2,7 @@ import { isCutIntoStrings } from '../../../../core/changes/cut-strings.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { secondsIn } from '../../../../core/text/durations.ts';
 import { lastId } from '../../../../core/text/last-part.ts';
-import { parseCidr } from '../../../../core/values/cidr.ts';
+import { parseAddress } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json, objectOf, orNull } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
@@ -163,7 +163,7 @@ export function isSameAddress(one: string, other: string): boolean {
 function plainBlock(text: string): string {
   const [address = '', length] = text.split('/');
   // The address is read without its length, because its host bits count.
-  const host = parseCidr(`${address}/${address.includes(':') ? 128 : 32}`);
+  const host = parseAddress(address);
   return host === null ? text : `${host.bits} ${host.first}/${length ?? host.bits}`;
 }
 

@@ -169,10 +169,14 @@ export function mayOmitName(collection: Collection): boolean {
   return create.carries === undefined || create.mayOmitName === true || rules.naming.foundBy !== undefined;
 }
 
+/** The paths of a service's collections, in any version. */
+export function collectionPaths(service: string): string[] {
+  return versionsOf(service).flatMap((version) => Object.keys(tableOf(service, version).collections));
+}
+
 /** The kinds of a service, in any version: `pubsub.topics`. */
 export function kindNames(service: string): string[] {
-  const paths = versionsOf(service).flatMap((version) => Object.keys(tableOf(service, version).collections));
-  return [...new Set(paths.map((path) => `${service}.${kindsOfPath(path)[0]}`))].sort();
+  return [...new Set(collectionPaths(service).map((path) => `${service}.${kindsOfPath(path)[0]}`))].sort();
 }
 
 /** The query parameters of all methods, with their notations. */

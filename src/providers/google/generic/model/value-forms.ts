@@ -2,7 +2,7 @@
 
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { lastId } from '../../../../core/text/last-part.ts';
-import { formatAddress, parseCidr } from '../../../../core/values/cidr.ts';
+import { formatAddress, parseAddress, parseCidr } from '../../../../core/values/cidr.ts';
 import { once, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { SharedForm } from '../../tables/limits.ts';
 
@@ -99,17 +99,15 @@ export function labelSlip(key: string, value: string): Slip | null {
 /** Such fields may also take a word, a link or a size such as `/20`. Those are not judged. */
 const LIKE_ADDRESS = /^(?:\d+\.[\d./, ]*|[\da-f]*:[\da-f:.]*(?:\/\d*)?)$/i;
 
-const addressOf = (text: string) => parseCidr(`${text}/${text.includes(':') ? 128 : 32}`);
-
 const RANGE: ValueForm = (text) =>
-  !LIKE_ADDRESS.test(text) || (parseCidr(text) ?? addressOf(text)) !== null
+  !LIKE_ADDRESS.test(text) || (parseCidr(text) ?? parseAddress(text)) !== null
     ? null
     : { detail: 'That is no IP address or range.', hint: 'write one range, such as 10.0.0.0/24' };
 
 const BLOCK: ValueForm = (text) => {
   const range = parseCidr(text);
   if (range === null) return RANGE(text);
-  if (addressOf(text.replace(/\/.*/, ''))?.first === range.first) return null;
+  if (parseAddress(text.replace(/\/.*/, ''))?.first === range.first) return null;
   const hint = `did you mean "${formatAddress(range.first, range.bits)}/${range.prefix}"?`;
   return { detail: 'A range starts at the first address of its block.', hint };
 };
@@ -138,8 +136,8 @@ const withHost = (numbers: number) => (text: string) => {
 
 /** By a record's type: the test of one value, and an example. */
 const RECORD_DATA: Readonly<Record<string, readonly [(text: string) => boolean, string]>> = {
-  A: [(text) => addressOf(text)?.bits === 32, '192.0.2.1'],
-  AAAA: [(text) => addressOf(text)?.bits === 128, '2001:db8::1'],
+  A: [(text) => parseAddress(text)?.bits === 32, '192.0.2.1'],
+  AAAA: [(text) => parseAddress(text)?.bits === 128, '2001:db8::1'],
   CAA: [(text) => /^\d+\s+\w+\s+\S/.test(text), '0 issue "pki.goog"'],
   CNAME: [withHost(0), 'www.acme.example.'],
   MX: [withHost(1), '10 mail.acme.example.'],

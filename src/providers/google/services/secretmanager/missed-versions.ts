@@ -14,7 +14,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { projectOf } from '../../tables/names.ts';
+import { mayShareProject, projectOf } from '../../tables/names.ts';
 import { pinsEarlier } from '../run/revisions.ts';
 
 /** The secrets that a resource names, each with its `secret` and `version`. */
@@ -94,7 +94,6 @@ export const missesVersion: MissesVersion = (version, { type, desired, written, 
 function readsSecret(variable: ValueObject, secret: string, home: string): boolean {
   const name = textAt(variable, 'secret');
   if (lastId(name) !== lastId(secret)) return false;
-  const projects = [projectOf(name) || textAt(variable, 'projectId') || home, projectOf(secret)];
-  // A number may be that of the same project.
-  return projects[0] === projects[1] || projects.some((project) => /^\d+$/.test(project));
+  const project = projectOf(name) || textAt(variable, 'projectId') || home;
+  return mayShareProject(`projects/${project}`, secret);
 }

@@ -9,7 +9,7 @@ import { mapSome } from '../../definition/listing.ts';
 import { answeredMark } from '../../generic/deletion/creation-marks.ts';
 import type { BuiltKind } from '../../generic/model/kind-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import type { Unfinished } from '../../transport/operations.ts';
+import { isNotFound } from '../../transport/operations.ts';
 import { failed, notSent, unfinished } from '../../write-kit/results.ts';
 
 const EMPTIED = diagnostic(
@@ -81,7 +81,7 @@ async function deleteListed(bucket: ApiRequest, operation: WriteOperation, writi
     if (stale !== null) return notSent(operation, stale);
     listed += page.value.length;
     const notDone = (await mapSome(page.value, remove)).filter((sent) => sent.kind !== 'ok');
-    const stays = notDone.find((sent) => !isGoneAlready(sent));
+    const stays = notDone.find((sent) => !isNotFound(sent));
     if (stays !== undefined) return unfinished(operation, stays);
   }
   return listed === 0 ? 'was empty' : 'deleted some';
@@ -91,10 +91,6 @@ function deleteOf(object: JsonObject, list: ApiRequest): ApiRequest {
   const path = `${list.path}/${encodeURIComponent(textAt(object, 'name'))}`;
   const query = object['generation'] === undefined ? {} : { generation: String(object['generation']) };
   return { service: list.service, method: 'DELETE', path, query };
-}
-
-function isGoneAlready(sent: Unfinished): boolean {
-  return sent.kind === 'refused' && sent.failure.status === 404;
 }
 
 const AT_ONCE = () => ({ kind: 'ok', body: {} }) as const;
