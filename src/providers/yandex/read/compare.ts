@@ -1,8 +1,9 @@
 // Compares a live resource with its step.
 
 import { type FindUndeclared, isEmptyMark, type UndeclaredFields } from '../../../core/changes/baseline.ts';
-import type { Diff } from '../../../core/changes/change.ts';
+import type { Change, Diff } from '../../../core/changes/change.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
+import type { EditEvidence } from '../../../core/changes/edit-evidence.ts';
 import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
 import { withoutOption } from '../../../core/secrets/env-and-header-values.ts';
@@ -51,95 +52,133 @@ type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'interrupt
   readonly purpose?: Target['purpose'];
 };
 
+/** What the parts of one comparison share. */
+interface Comparison {
+  readonly live: Live;
+  readonly target: Compared;
+  readonly definition: KindDefinition;
+  /** The findings of the kind's own comparison, if it has one. */
+  readonly own: OwnComparison | undefined;
+  readonly state: HiddenState;
+  readonly outgrown: JsonObject;
+}
+
+type Findings = OwnComparison['observed'] &
+  Pick<
+    PresentObservation,
+    'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'furtherResets' | 'asRecorded' | 'evidence'
+  >;
+
 /** The fields of a live resource and its change, with warnings about what no diff can show. */
-export function compare(
-  live: Live,
-  target: Compared,
-): Pick<
-  PresentObservation,
-  | 'actual'
-  | 'change'
-  | 'warnings'
-  | 'restart'
-  | 'undeclared'
-  | 'furtherResets'
-  | 'asRecorded'
-  | 'evidence'
-  | 'unsentFields'
-  | 'successorNeeds'
-> {
-  const { declaration, desired, history } = target;
-  const definition = kindOf(live.kind);
-  const { fields, noun, hidden, input, acl, hooks } = definition;
-  const own = hooks?.compare?.(live, desired, objectOf(target.recorded), hidden);
-  const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
-  const state = hiddenState(live, target, own);
-  // The live label is left as it is, so that later plans can still warn.
-  const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
-  const known = [displayObject(desired), target.recorded ?? null];
-  const actual = {
-    ...withoutCredentials({ ...omit(spelledAsDeclared(live, desired), unset), ...narrowed(live, desired) }, known),
-    ...concealed(live, target),
-    ...codeByVersion(live, target),
-    labels: comparedLabels(live, target),
-  };
-  const labels = keepsLabel ? { ...actual.labels, [SPEC_LABEL]: specOf(desired) } : actual.labels;
-  const outgrown = outgrownSizes(live, desired);
-  const normalized = { ...actual, ...outgrown, labels };
+export function compare(live: Live, target: Compared): Findings {
+  const comparison = comparisonOf(live, target);
+  const actual = actualFields(comparison);
   const adopted = asAdopted(target, actual);
-  const change = adopted?.change ?? changeOfFields({ declaration, desired }, actual, normalized);
-  const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
+  const change = adopted?.change ?? changeOfFields(target, actual, normalized(comparison, actual));
   const restart = restartOf(live, target, Object.keys(change.diff));
-  const notes = updateNotesOf(live, desired, Object.keys(change.diff), restart === 'needed');
-  const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
-  const isOfRestart = (key: string) => changesBy(definition, 'restart', [key]);
-  // A machine that was created with the declared keys never got the removed one.
-  const isAsCreated = state === 'same' && hidden.some((key) => key in desired);
-  const holdsKey = (key: string) =>
-    (history?.removals !== undefined && !isAsCreated) || history?.memory?.unsent?.some(({ keys }) => keys[0] === key);
-  const warnings: string[] = [];
-  if (state === 'assumed')
-    warnings.push(`yc does not show the ${input.hiddenNoun} of this ${noun}; it is taken to be as declared.`);
-  if (['STOPPED', 'STOPPING'].includes(live.status) && restart !== 'interrupted')
-    warnings.push(`Its status is ${live.status}. infra does not start a resource that somebody has stopped.`);
+  const notes = updateNotesOf(live, target.desired, Object.keys(change.diff), restart === 'needed');
   return {
     actual,
     undeclared: undeclaredOf(live),
-    furtherResets: () => furtherResets(live, target, outgrown),
-    evidence: () => ({
-      ...editEvidence(definition, { ...own?.impliedFields, ...live.fields, labels: live.labels }, live.folderId),
-      carries: ({ keys: [key = ''], after }) =>
-        fields.some((field) => fieldKey(field) === key && hasNoOwnFlag(field, after)) ? key in change.diff : undefined,
-      roleOf: (edit) => {
-        const [key = ''] = edit.keys;
-        if (holdsKey(key) && own?.losesKey(edit)) return 'kept key';
-        const isOtherForm = acl?.displaces(desired, key);
-        if (isOtherForm || own?.displaced.includes(key)) return 'displaced';
-        return key in outgrown ? 'noted' : undefined;
-      },
-    }),
-    change: {
-      ...(acl?.withReplaced(change, live) ?? change),
-      ...(own && { before: { ...own.impliedFields, ...change.before } }),
-      fixed: [...hiddenFields, ...change.fixed],
-      refusals: refusal === undefined ? [] : [refusal],
-      ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
-      since: (applied) => ({ diff: compare(live, { ...target, desired: withLiveDigest(applied, live) }).change.diff }),
-    },
+    furtherResets: () => furtherResets(live, target, comparison.outgrown),
+    evidence: () => evidenceOf(comparison, change.diff),
+    change: wholeChange(comparison, change, notes.find(isError)),
     warnings: [
-      ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
-      ...(state === 'changed' ? [awaitsReplacement(definition, own)] : []),
-      ...live.warnings,
-      ...Object.keys(outgrown).map((key) =>
-        diagnostic('FIELD_MOVED', `Autoscaling has raised ${key} to ${live.fields[key]}, and infra keeps that.`),
-      ),
+      ...liveWarnings(comparison, restart === 'interrupted'),
       ...notes.filter((note) => !isError(note)),
       ...(restart === 'interrupted' ? [unfinishedRestart()] : []),
     ],
     ...(restart === null ? {} : { restart }),
-    ...own?.observed,
+    ...comparison.own?.observed,
     ...(adopted && { asRecorded: adopted.recorded }),
   };
+}
+
+function comparisonOf(live: Live, target: Compared): Comparison {
+  const definition = kindOf(live.kind);
+  const own = definition.hooks?.compare?.(live, target.desired, objectOf(target.recorded), definition.hidden);
+  const [state, outgrown] = [hiddenState(live, target, own), outgrownSizes(live, target.desired)];
+  return { live, target, definition, own, state, outgrown };
+}
+
+/** The live fields as a report may show them: in the step's spelling, and without secrets. */
+function actualFields({ live, target, definition }: Comparison) {
+  const { desired, recorded = null } = target;
+  const unset = definition.fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
+  const fields = { ...omit(spelledAsDeclared(live, desired), unset), ...narrowed(live, desired) };
+  return {
+    ...withoutCredentials(fields, [displayObject(desired), recorded]),
+    ...concealed(live, target),
+    ...codeByVersion(live, target),
+    labels: comparedLabels(live, target),
+  };
+}
+
+/** The `actual` fields, with the declared value wherever a difference must cause no update. */
+function normalized({ target, state, outgrown }: Comparison, actual: JsonObject): JsonObject {
+  const spec = specOf(target.desired);
+  // The live label is left as it is, so that later plans can still warn.
+  const keepsLabel = (state === 'changed' || state === 'undeclared') && spec !== '';
+  return {
+    ...actual,
+    ...outgrown,
+    labels: { ...objectOf(actual['labels']), ...(keepsLabel && { [SPEC_LABEL]: spec }) },
+  };
+}
+
+/** Adds to the change of the fields what their diff can't tell: hidden inputs, and why `yc` would refuse the update. */
+function wholeChange({ live, target, definition, own, state }: Comparison, change: Change, error?: Diagnostic): Change {
+  const hiddenFields = state === 'changed' ? definition.hidden.filter((key) => key in target.desired) : [];
+  const refusal = change.refusals[0] ?? refusalOf(definition.fields, change.diff) ?? error;
+  const isOfRestart = (key: string) => changesBy(definition, 'restart', [key]);
+  return {
+    ...(definition.acl?.withReplaced(change, live) ?? change),
+    ...(own && { before: { ...own.impliedFields, ...change.before } }),
+    fixed: [...hiddenFields, ...change.fixed],
+    refusals: refusal === undefined ? [] : [refusal],
+    ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
+    since: (applied) => ({ diff: compare(live, { ...target, desired: withLiveDigest(applied, live) }).change.diff }),
+  };
+}
+
+/** Tells `plan/edits` whether the update carries an edit of the step, and why some edits need no request. */
+function evidenceOf({ live, target, definition, own, state, outgrown }: Comparison, diff: Diff): EditEvidence {
+  const { desired, history } = target;
+  const { fields, hidden, acl } = definition;
+  // A machine that was created with the declared keys never got the removed one.
+  const isAsCreated = state === 'same' && hidden.some((key) => key in desired);
+  const holdsKey = (key: string) =>
+    (history?.removals !== undefined && !isAsCreated) || history?.memory?.unsent?.some(({ keys }) => keys[0] === key);
+  return {
+    ...editEvidence(definition, { ...own?.impliedFields, ...live.fields, labels: live.labels }, live.folderId),
+    carries: ({ keys: [key = ''], after }) =>
+      fields.some((field) => fieldKey(field) === key && hasNoOwnFlag(field, after)) ? key in diff : undefined,
+    roleOf: (edit) => {
+      const [key = ''] = edit.keys;
+      if (holdsKey(key) && own?.losesKey(edit)) return 'kept key';
+      if (acl?.displaces(desired, key) || own?.displaced.includes(key)) return 'displaced';
+      return key in outgrown ? 'noted' : undefined;
+    },
+  };
+}
+
+/** The warnings that hold whether or not the step changes anything. */
+function liveWarnings({ live, definition, own, state, outgrown }: Comparison, isRestarting: boolean): Diagnostic[] {
+  const details: string[] = [];
+  if (state === 'assumed')
+    details.push(
+      `yc does not show the ${definition.input.hiddenNoun} of this ${definition.noun}; it is taken to be as declared.`,
+    );
+  if (['STOPPED', 'STOPPING'].includes(live.status) && !isRestarting)
+    details.push(`Its status is ${live.status}. infra does not start a resource that somebody has stopped.`);
+  return [
+    ...details.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
+    ...(state === 'changed' ? [awaitsReplacement(definition, own)] : []),
+    ...live.warnings,
+    ...Object.keys(outgrown).map((key) =>
+      diagnostic('FIELD_MOVED', `Autoscaling has raised ${key} to ${live.fields[key]}, and infra keeps that.`),
+    ),
+  ];
 }
 
 const CODE = 'package_sha256';
