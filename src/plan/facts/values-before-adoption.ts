@@ -45,7 +45,9 @@ export function entryBeforeAdoption(entry: Owned | null): Owned | null {
 }
 
 /** The values before the first of the adoptions since the last apply, and then those of each adoption. */
-function versionsOf(run: ObservedStep, recorded: JsonObject): readonly JsonObject[] {
+function versionsOf(run: ObservedStep): readonly JsonObject[] {
+  const { recorded } = run;
+  if (!isJsonObject(recorded)) return [];
   const { before_adoption: displaced, adoption } = memoryOfAdoption(run);
   return [displaced, ...listOf(adoption?.superseded), {}].map((fields) => {
     const isAbsent = (field: string) => memberOf(fields, field) === null && run.declared[field] !== null;
@@ -59,11 +61,10 @@ function versionsOf(run: ObservedStep, recorded: JsonObject): readonly JsonObjec
  * has taken over. Null if the log has none.
  */
 export function lastPlaybookValues(run: ObservedStep): JsonObject | null {
-  const { recorded, declared } = run;
-  if (!isJsonObject(recorded)) return null;
-  const versions = versionsOf(run, recorded);
-  const [applied = recorded] = versions;
-  return versions.every((one) => jsonEquals(one, applied)) ? applied : objectOf(caughtUp(declared, versions));
+  const versions = versionsOf(run);
+  const [applied] = versions;
+  if (applied === undefined) return null;
+  return versions.every((one) => jsonEquals(one, applied)) ? applied : objectOf(caughtUp(run.declared, versions));
 }
 
 /** Value by value: the `declared` one if any of the `versions` has it, and else that of the oldest. */
@@ -100,26 +101,47 @@ function caughtUpList(declared: readonly Json[], oldest: readonly Json[], versio
   return [...staying.filter((element) => element !== undefined), ...removed];
 }
 
+/** The values that an adoption must remember, because its fact has others in their place. */
+interface Displacement {
+  /** The applied values. */
+  readonly displaced: JsonObject;
+  /** The values of each adoption since the last apply. */
+  readonly superseded: readonly JsonObject[];
+  readonly unapplied: readonly string[];
+}
+
 /** Adds to an adoption's fact the applied values that it displaces, and those of the adoptions since the last apply. */
 export function withValuesBeforeAdoption(run: DecidedStep, fact: ProviderFact): ProviderFact {
-  const [adopted, { recorded, declared }] = [objectOf(fact.desired), run];
-  const isFirst = newestEntry(run) === null;
-  const displacedIn = (values: JsonObject, fields = keysOfBoth(values, adopted)): JsonObject =>
-    Object.fromEntries(
-      fields.filter((key) => !jsonEquals(values[key], adopted[key])).map((key) => [key, values[key] ?? null]),
-    );
-  const [applied = declared, ...accepted] = isJsonObject(recorded) ? versionsOf(run, recorded) : [];
-  const displaced = isFirst ? displacedIn(applied, Object.keys(run.diff)) : displacedIn(applied);
-  // The playbook's own version comes last, so that it is never the one to go.
-  const superseded = (isFirst ? [] : [...accepted, lastPlaybookValues(run) ?? applied])
-    .filter((one, at, all) => ![applied, adopted, ...all.slice(at + 1)].some((other) => jsonEquals(one, other)))
-    .slice(-MOST_SUPERSEDED)
-    .map((values) => displacedIn(values));
-  const unapplied = isFirst ? Object.keys(displaced) : neverAppliedFields(run);
-  const adoption = { ...(superseded.length > 0 && { superseded }), ...(unapplied.length > 0 && { unapplied }) };
+  const adopted = objectOf(fact.desired);
+  const { displaced, superseded, unapplied } =
+    newestEntry(run) === null ? firstAdoption(run, adopted) : laterAdoption(run, adopted);
   const hasDisplaced = Object.keys(displaced).length > 0;
   if (!hasDisplaced && superseded.length === 0 && !holdsHidden(adopted)) return fact;
+  const adoption = { ...(superseded.length > 0 && { superseded }), ...(unapplied.length > 0 && { unapplied }) };
   return { ...fact, memory: { ...fact.memory, ...(hasDisplaced && { before_adoption: displaced }), adoption } };
+}
+
+/** The log does not have the resource yet, so no field in which the step differs from it was ever applied. */
+function firstAdoption(run: DecidedStep, adopted: JsonObject): Displacement {
+  const [applied = run.declared] = versionsOf(run);
+  const displaced = differingFields(applied, adopted, Object.keys(run.diff));
+  return { displaced, superseded: [], unapplied: Object.keys(displaced) };
+}
+
+function laterAdoption(run: DecidedStep, adopted: JsonObject): Displacement {
+  const [applied = run.declared, ...accepted] = versionsOf(run);
+  // The playbook's own version comes last, so that it is never the one to go.
+  const superseded = [...accepted, lastPlaybookValues(run) ?? applied]
+    .filter((one, at, all) => ![applied, adopted, ...all.slice(at + 1)].some((other) => jsonEquals(one, other)))
+    .slice(-MOST_SUPERSEDED)
+    .map((values) => differingFields(values, adopted));
+  return { displaced: differingFields(applied, adopted), superseded, unapplied: neverAppliedFields(run) };
+}
+
+/** The `values` that differ from the adopted ones, with null for a field that is not set. */
+function differingFields(values: JsonObject, adopted: JsonObject, fields = keysOfBoth(values, adopted)): JsonObject {
+  const differing = fields.filter((key) => !jsonEquals(values[key], adopted[key]));
+  return Object.fromEntries(differing.map((key) => [key, values[key] ?? null]));
 }
 
 /** The fields in which the playbook differed from the resource when an adoption took that over. */
