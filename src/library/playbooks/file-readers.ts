@@ -11,50 +11,60 @@ import { settingsOfStack } from '../workspace/configuration.ts';
 import { realPath } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
-export function fileReadersOf(
-  { host: { cwd }, flags }: Call,
-  { config, fullSource }: LoadedPlaybook,
-): FileReaders | undefined {
+/**
+ * Tells a hint which other stacks an advised edit would reach, and in which file a variable would reach only one stack.
+ * Undefined if infra.yaml lists no stacks.
+ */
+export function fileReadersOf({ host, flags }: Call, { config, fullSource }: LoadedPlaybook): FileReaders | undefined {
   const { file, project } = config;
   if (file === null || project === null || project.stacks.size === 0) return undefined;
-  const real = once((path: string) => realPath(resolve(cwd, path)));
-  const filesOf = once((glob: string) => filesMatching(dirname(file), naming([glob])).toSorted());
   const textOf = once(textOrNothing);
-  const playbooksOf = (settings: StackSettings | null) =>
-    (settings?.playbooks ?? project.playbooks ?? []).flatMap(filesOf).map(real);
-  // A pattern stands for other stacks, even if `stack` matches it.
-  const besides = (stack: string) => [...project.stacks].filter(([name]) => name !== stack);
-  const workloadsOf = (settings: StackSettings | null) => settings?.workloads.flatMap(filesOf) ?? [];
-  const othersWorkloads = (stack: string) => besides(stack).flatMap(([, other]) => workloadsOf(other));
-  const othersText = (stack: string) => othersWorkloads(stack).map(textOf).join('\n');
+  const filesOf = stackFiles(config, dirname(file));
+  /** The stack's last workload file, if a value there would count for that stack alone, and its files' text `suits`. */
   const ownFile = (stack: string, variable: string, suits: (text: string) => boolean) => {
-    const settings = settingsOfStack(config, stack);
-    const workloads = workloadsOf(settings);
+    const { playbooks, workloads, othersWorkloads } = filesOf(stack);
     const last = workloads.at(-1);
     const isOverridden = flags.workloads.length > 0 || fullSource.sets.some((set) => set.startsWith(variable));
-    if (last === undefined || isOverridden || othersWorkloads(stack).includes(last)) return undefined;
-    return suits([file, ...playbooksOf(settings), ...workloads].map(textOf).join('\n'))
-      ? relative(cwd, last)
-      : undefined;
+    if (last === undefined || isOverridden || othersWorkloads.includes(last)) return undefined;
+    return suits([file, ...playbooks, ...workloads].map(textOf).join('\n')) ? relative(host.cwd, last) : undefined;
   };
   return {
     otherStacks(stack, [playbook, ...modules]) {
-      const edited = playbook === undefined ? playbooksOf(settingsOfStack(config, stack)) : [real(playbook)];
+      const { playbooks, others } = filesOf(stack);
+      const edited = playbook === undefined ? playbooks : [realPath(resolve(host.cwd, playbook))];
       const reads = (path: string) => edited.includes(path) || modules.some((module) => mayUse(textOf(path), module));
-      return besides(stack).flatMap(([name, settings]) => (playbooksOf(settings).some(reads) ? name : []));
+      return others.filter((other) => other.playbooks.some(reads)).map(({ name }) => name);
     },
     isInOwnFile(stack, variable) {
-      const own = workloadsOf(settingsOfStack(config, stack)).filter((path) => !othersWorkloads(stack).includes(path));
-      return mentions(own.map(textOf), variable);
+      const { workloads, othersWorkloads } = filesOf(stack);
+      return mentions(workloads.filter((path) => !othersWorkloads.includes(path)).map(textOf), variable);
     },
     ownFileFor: (stack, variable) => ownFile(stack, variable, (text) => readsOf(text, variable) === 1),
-    ownFileForNew: (stack, variable) =>
-      ownFile(
-        stack,
-        variable,
-        (text) => readsOf(text, variable) === 0 && !mentions([text, othersText(stack)], variable),
-      ),
+    ownFileForNew(stack, variable) {
+      const isNew = (text: string) => !mentions([text, ...filesOf(stack).othersWorkloads.map(textOf)], variable);
+      return ownFile(stack, variable, (text) => readsOf(text, variable) === 0 && isNew(text));
+    },
   };
+}
+
+/** Returns a function that gives the files which infra.yaml, in `folder`, lists for a stack and for the others. */
+function stackFiles(config: LoadedPlaybook['config'], folder: string) {
+  const matching = once((glob: string) => filesMatching(folder, naming([glob])).toSorted());
+  const real = once(realPath);
+  const listed = (settings: StackSettings | null) => ({
+    playbooks: (settings?.playbooks ?? config.project?.playbooks ?? []).flatMap(matching).map(real),
+    workloads: settings?.workloads.flatMap(matching) ?? [],
+  });
+  return once((stack: string) => {
+    // A pattern stands for other stacks, even if `stack` matches it.
+    const besides = [...(config.project?.stacks ?? [])].filter(([name]) => name !== stack);
+    const others = besides.map(([name, settings]) => ({ name, ...listed(settings) }));
+    return {
+      ...listed(settingsOfStack(config, stack)),
+      others,
+      othersWorkloads: others.flatMap((one) => one.workloads),
+    };
+  });
 }
 
 function mayUse(playbook: string, module: string): boolean {
