@@ -1,6 +1,5 @@
 import { failure } from '../core/diagnostics.ts';
 import type { IdTokenSource, JobIdentity } from '../core/job-sign-in.ts';
-import { parseUrl } from '../core/text/urls.ts';
 import { type EnvVars, textAt } from '../core/values/value.ts';
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
@@ -32,7 +31,7 @@ function sourceOf(env: EnvVars, audience: string): IdTokenSource {
 
 async function fetchIdToken(source: IdTokenSource, http: HttpClient, clock: Clock): Promise<string> {
   if ('token' in source) return source.token;
-  const url = parseUrl(source.url);
+  const url = URL.parse(source.url);
   if (url === null) throw failure('USAGE', 'ACTIONS_ID_TOKEN_REQUEST_URL is not a URL.', 'leave it as GitHub sets it');
   const api = new ForgeApi(http, clock, {
     name: 'GitHub',

@@ -13,19 +13,11 @@ export function withoutPassword(url: string): string {
 
 /** Why a base URL is not acceptable as an endpoint, such as plain http to a remote host. Null if it is acceptable. */
 export function baseUrlProblem(base: string): string | null {
-  const url = parseUrl(base);
+  const url = URL.parse(base);
   if (url === null) return 'it is not a URL';
   if (url.username !== '' || url.password !== '') return 'it carries a user name or password';
   if (url.search !== '' || url.hash !== '') return 'it carries a query or a fragment';
   if (url.protocol === 'https:') return null;
   if (url.protocol !== 'http:') return 'only https is accepted, and http on loopback';
   return isLoopback(url.hostname) ? null : 'plain http is accepted on loopback only';
-}
-
-export function parseUrl(text: string): URL | null {
-  try {
-    return new URL(text);
-  } catch {
-    return null;
-  }
 }

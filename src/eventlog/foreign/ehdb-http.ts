@@ -83,7 +83,7 @@ const TOKEN = /^[\x21-\x7e]+$/;
 
 /** Reads `http(s)://server[/prefix][?filters]`, with or without the tier's path. */
 function endpointOf({ url, token }: EhdbLogOptions): URL {
-  const endpoint = URL.canParse(url) ? new URL(url) : null;
+  const endpoint = URL.parse(url);
   if (endpoint === null || !/^https?:$/.test(endpoint.protocol))
     throw failure('USAGE', 'The URL of the event log must be a valid http or https URL, without a user or a password.');
   if (endpoint.username !== '' || endpoint.password !== '')

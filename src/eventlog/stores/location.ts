@@ -41,7 +41,7 @@ const PARAMETERS = ['sslmode', 'sslrootcert', 'schema', 'password'];
 const SSL_MODES = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'];
 
 function databaseLocation(text: string): DatabaseLocation {
-  const url = URL.canParse(text) ? new URL(text) : null;
+  const url = URL.parse(text);
   if (url === null || url.hostname === '' || url.hash !== '' || !/^\/[^/@]+$/.test(url.pathname)) {
     const detail = 'An event log in PostgreSQL is written postgres://user@host:port/database.';
     throw failure('USAGE', detail, 'put the password in PGPASSWORD, or percent-encode it');

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import aws4 from 'aws4';
 import { failure } from '../../core/diagnostics.ts';
 import type { S3Bearer } from '../../core/job-sign-in.ts';
-import { baseUrlProblem, parseUrl } from '../../core/text/urls.ts';
+import { baseUrlProblem } from '../../core/text/urls.ts';
 import type { EnvVars } from '../../core/values/value.ts';
 import { mapMembers } from '../../core/values/value.ts';
 import type { HttpClient } from '../../http/client.ts';
@@ -99,7 +99,7 @@ function tokenAccess({ env, bearer, allowedEndpoints }: S3Caller, settings: AwsS
   if (bearer === undefined || env['AWS_ACCESS_KEY_ID'] || env['AWS_PROFILE']) return null;
   const endpoint = settings.endpoint ?? bearer.origin;
   const { origin } = new URL(endpoint);
-  const isAllowed = [bearer.origin, ...allowedEndpoints].some((allowed) => parseUrl(allowed)?.origin === origin);
+  const isAllowed = [bearer.origin, ...allowedEndpoints].some((allowed) => URL.parse(allowed)?.origin === origin);
   const problem = baseUrlProblem(endpoint) ?? (isAllowed ? null : `it is neither ${bearer.origin} nor allowed`);
   if (problem !== null) {
     const hint =

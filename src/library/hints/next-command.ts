@@ -244,7 +244,7 @@ function declaredEndpoint({ flags, loaded }: HintContext): string | null {
 }
 
 function originsOf(urls: readonly unknown[]): readonly string[] {
-  return urls.flatMap((url) => (typeof url === 'string' && URL.canParse(url) ? [new URL(url).origin] : []));
+  return urls.flatMap((url) => (typeof url === 'string' ? (URL.parse(url)?.origin ?? []) : []));
 }
 
 interface ApplyContext extends Omit<HintContext, 'loaded'> {

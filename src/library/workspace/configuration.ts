@@ -200,7 +200,7 @@ export function literalDefault({ project }: Configuration, key: string): Json {
 
 /** Throws DiagnosticError (USAGE) unless `word` is an http(s) URL without credentials. */
 export function endpointOrigin(word: string, where: string): string {
-  const url = URL.canParse(word) ? new URL(word) : null;
+  const url = URL.parse(word);
   if (url?.username === '' && url.password === '' && ['http:', 'https:'].includes(url.protocol)) return url.origin;
   throw failure('USAGE', `${where}: an origin is written like http://127.0.0.1:8089, without user and password.`);
 }

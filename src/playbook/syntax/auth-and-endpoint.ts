@@ -89,7 +89,7 @@ const NOT_A_URL = 'must be an http or https URL';
 const HAS_LOGIN = 'has a user or a password in its URL';
 
 const urlSchema = lazily(() => {
-  const parse = (text: string) => (URL.canParse(text) ? new URL(text) : null);
+  const parse = (text: string) => URL.parse(text);
   const url = z
     .custom<URL>((parsed) => parsed instanceof URL && /^https?:$/.test(parsed.protocol), NOT_A_URL)
     .check(

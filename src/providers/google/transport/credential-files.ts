@@ -6,7 +6,6 @@ import type { Hint } from '../../../core/command-hints.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { lastId } from '../../../core/text/last-part.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
-import { parseUrl } from '../../../core/text/urls.ts';
 import {
   type EnvVars,
   isJsonObject,
@@ -68,7 +67,7 @@ const impersonated = z.looseObject({
 const anyCredential = z.discriminatedUnion('type', [...logins, impersonated]);
 
 function isGoogleUrl(text: string): boolean {
-  const url = parseUrl(text);
+  const url = URL.parse(text);
   if (url?.protocol !== 'https:' || url.username !== '' || url.password !== '') return false;
   return url.hostname === 'googleapis.com' || url.hostname.endsWith('.googleapis.com');
 }

@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
 import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/steps/step.ts';
-import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
+import { baseUrlProblem } from '../../../core/text/urls.ts';
 import { type EnvVars, sha256Hex } from '../../../core/values/value.ts';
 import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
 import {
@@ -100,7 +100,7 @@ function allowedOrigin(base: string, allowed: readonly string[]): string {
   const problem = baseUrlProblem(base);
   if (problem !== null) throw unusable('ENDPOINT_NOT_ALLOWED', `An address of the endpoint can't be used: ${problem}.`);
   const { origin } = new URL(base);
-  if (allowed.some((item) => parseUrl(item)?.origin === origin)) return origin;
+  if (allowed.some((item) => URL.parse(item)?.origin === origin)) return origin;
   const hint = commandLine('--allow-endpoint', origin);
   throw unusable('ENDPOINT_NOT_ALLOWED', `The playbook's endpoint ${origin} is not allowed.`, hint);
 }

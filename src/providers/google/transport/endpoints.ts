@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { baseUrlOf, cloudUrl } from '../../../core/steps/service-short-names.ts';
 import type { EndpointSpec } from '../../../core/steps/step.ts';
-import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
+import { baseUrlProblem } from '../../../core/text/urls.ts';
 import { once } from '../../../core/values/value.ts';
 import type { ApiCall } from './client.ts';
 
@@ -28,7 +28,7 @@ export function callUrl({ service, path }: ApiCall, endpoints: EndpointSpec, rea
   }
   // Parsing resolves `..`, so a path that escapes the base URL comes out changed.
   const wanted = `${normalised(base)}/${path}`;
-  const url = parseUrl(wanted);
+  const url = URL.parse(wanted);
   if (url?.href === wanted && path !== '' && !/^\/|\/\/|[?#]/.test(path)) return url;
   const detail = "A part of the resource's name would lead the request to another address; nothing was sent.";
   return diagnostic('INVALID_VALUE', detail);
