@@ -1,14 +1,15 @@
 // Which stacks of infra.yaml read a file. It loads no stack, so it also answers for one that this run could not load.
+
 import { readFileSync } from 'node:fs';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
-import { once } from '../../core/values/value.ts';
+import { once, orNull } from '../../core/values/value.ts';
 import type { FileReaders } from '../../plan/engine-ports.ts';
 import type { StackSettings } from '../../playbook/config/stacks.ts';
+import { realPath } from '../../playbook/files/allowed-paths.ts';
 import { filesMatching } from '../../playbook/files/globs.ts';
 import { naming } from '../../playbook/files/path-patterns.ts';
 import type { Call } from '../run/call.ts';
 import { settingsOfStack } from '../workspace/configuration.ts';
-import { realPath } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
 /**
@@ -87,9 +88,5 @@ function mentions(texts: readonly string[], variable: string): boolean {
 }
 
 function textOrNothing(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return '';
-  }
+  return orNull(() => readFileSync(path, 'utf8')) ?? '';
 }

@@ -1,10 +1,12 @@
 // The other stacks of infra.yaml, as far as they read the files that `adopt --write` may edit.
+
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { StackSettings } from '../../playbook/config/stacks.ts';
 import type { OtherStacks, UnloadedStack } from '../../playbook/edit/accept-live-values.ts';
-import { type OtherStack, realPath } from '../../playbook/edit/verify-edits.ts';
+import type { OtherStack } from '../../playbook/edit/verify-edits.ts';
+import { realPath } from '../../playbook/files/allowed-paths.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { type PlanSource, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';

@@ -1,13 +1,14 @@
 // `--workload envs/prod.yaml` without `--stack prod` gives prod's values to another stack.
+
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { stackList } from '../../core/steps/reason-phrases.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
+import { realPath } from '../../playbook/files/allowed-paths.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import type { Call } from '../run/call.ts';
 import { settingsOfStack } from '../workspace/configuration.ts';
-import { realPath } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
 /**

@@ -4,6 +4,7 @@ import type { Readable } from 'node:stream';
 import { debuglog } from 'node:util';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { JobTokens } from '../../core/job-sign-in.ts';
+import { orNull } from '../../core/values/value.ts';
 import type { CommandRunner, Program } from '../../providers/command-runner.ts';
 import { childProcesses } from './child-process.ts';
 
@@ -41,20 +42,12 @@ export function processSystem(): System {
 
 /** `process.cwd()` throws if the folder was deleted. Each file is then reported as missing. */
 function currentFolder(): string {
-  try {
-    return process.cwd();
-  } catch {
-    return '/nonexistent';
-  }
+  return orNull(() => process.cwd()) ?? '/nonexistent';
 }
 
 function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    // A container's numeric user without an entry in the user database.
-    return process.env['USER'] ?? `uid-${process.getuid?.() ?? 'unknown'}`;
-  }
+  // A container's numeric user has no entry in the user database.
+  return orNull(() => userInfo())?.username ?? process.env['USER'] ?? `uid-${process.getuid?.() ?? 'unknown'}`;
 }
 
 /** The XDG specification says to ignore a relative XDG_CACHE_HOME. */

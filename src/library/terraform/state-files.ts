@@ -1,8 +1,10 @@
 // Finds the files that a source of `--from-terraform` stands for, on a disk or on stdin.
+
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
+import { orNull } from '../../core/values/value.ts';
 import { systemCode } from '../../eventlog/problems.ts';
 import { fileInfo, limitedBytes, MAX_BYTES, readBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
 import type { System } from '../system/system.ts';
@@ -105,9 +107,5 @@ function entriesOf(path: string, shownAs: string) {
 }
 
 function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
+  return orNull(() => statSync(path))?.isDirectory() === true;
 }

@@ -1,9 +1,11 @@
 // A run uses one infra.yaml. This finds the others that its caller may have meant, so that no policy is skipped in silence.
-import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
+
+import { existsSync, lstatSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
-import { listOf, objectOf } from '../../core/values/value.ts';
+import { listOf, objectOf, orNull } from '../../core/values/value.ts';
 import { CONFIG_NAME, findConfig } from '../../playbook/config/project.ts';
+import { realPath } from '../../playbook/files/allowed-paths.ts';
 import { type PlaybookFile, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
 import { literalValue } from '../../playbook/yaml/parse-with-schema.ts';
@@ -78,21 +80,8 @@ function configsFrom(start: string): readonly string[] {
 
 /** Null if nothing has this path. A link is not followed. */
 function ownerOf(path: string): number | null {
-  try {
-    return lstatSync(path, { throwIfNoEntry: false })?.uid ?? null;
-  } catch {
-    // A part of the path is a file, or may not be searched.
-    return null;
-  }
-}
-
-export function realPath(path: string): string {
-  try {
-    return realpathSync.native(path);
-  } catch {
-    // A pipe, or a broken link.
-    return path;
-  }
+  // It still throws if a part of the path is a file, or may not be searched.
+  return orNull(() => lstatSync(path, { throwIfNoEntry: false }))?.uid ?? null;
 }
 
 /** A playbook or a pipeline may be called infra.yml too. An infra.yaml that can't be read may hold anything. */

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
 import { failure, shortList } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { orNull } from '../../core/values/value.ts';
 import { isInside } from '../files/globs.ts';
 import { readTextFile } from '../files/playbook-files.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
@@ -223,12 +224,8 @@ async function readEventlog(file: ProjectFile, folder: string): Promise<string |
 function eventlogPath(value: string, folder: string): string | null {
   if (!value.startsWith('file:'))
     return /^[a-z][a-z0-9+.-]*:/i.test(value) || value === '-' ? null : resolve(folder, value);
-  try {
-    return new URL(value).host === '' ? fileURLToPath(value) : null;
-  } catch {
-    // The URL is malformed, or has an escape that no path can have.
-    return null;
-  }
+  // The URL may have an escape that no path can have.
+  return URL.parse(value)?.host === '' ? orNull(() => fileURLToPath(value)) : null;
 }
 
 /** Whether the part of the path that exists stays inside the folder once symbolic links are resolved. */

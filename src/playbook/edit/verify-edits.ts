@@ -1,9 +1,10 @@
 // Proves edits by loading the edited file contents, for the run's own steps and for those of other stacks.
-import { realpathSync } from 'node:fs';
+
 import { dirname, join, resolve } from 'node:path';
 import { PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { display, displayObject, mapMembers, once } from '../../core/values/value.ts';
+import { realPath } from '../files/allowed-paths.ts';
 import type { DataFiles, PlanSource, TextFile } from '../files/playbook-files.ts';
 import { revealed } from '../template/secret-propagation.ts';
 import { differingKeys, editableValues, edited, type InputEdit, type Keys } from './input-edits.ts';
@@ -173,16 +174,6 @@ export class Trial {
 
   #place({ origin, offset, kind }: NodePlace, key: string | number | null): string {
     return JSON.stringify([this.#realPath(origin.file), offset, kind, key]);
-  }
-}
-
-/** Two stacks may name one file by different paths. */
-export function realPath(fullPath: string): string {
-  try {
-    return realpathSync(fullPath);
-  } catch {
-    // A shipped module and a value of `--set` have a name, but no file.
-    return fullPath;
   }
 }
 
