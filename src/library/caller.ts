@@ -57,6 +57,13 @@ export interface Listener {
   warnNow(diagnostic: Diagnostic): void;
 }
 
+const ignore = (): void => {};
+
+/** For a call whose events nobody sees. */
+export function deafListener(): Listener {
+  return { isStreaming: false, emit: ignore, stream: ignore, note: ignore, awaitAuthors: ignore, warnNow: ignore };
+}
+
 /** Puts the questions of `apply` to a person. */
 export interface Prompter {
   /** Whether a person is there to answer. */

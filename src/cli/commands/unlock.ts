@@ -1,4 +1,5 @@
 import type { Caller } from '../../library/caller.ts';
+import { deafListener } from '../../library/caller.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import { callMethod } from '../../library/methods.ts';
@@ -35,10 +36,9 @@ async function unlock(invocation: Invocation): Promise<ExitCode> {
 
 /** `unlock` has no events: it prints one result. */
 function callerWithoutProgress(host: Host): Caller {
-  const ignore = (): void => {};
   return {
     host,
-    listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, awaitAuthors: ignore, warnNow: ignore },
+    listener: deafListener(),
     listenForInterrupts: (awaitsSteps) => listenForInterrupts(host, awaitsSteps),
   };
 }

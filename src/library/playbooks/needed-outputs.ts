@@ -14,7 +14,7 @@ import { combinedOutputs, type Dependant, type Output, type Playbook, type Publi
 import { isKnown, type JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { storeLocation } from '../../eventlog/stores/location.ts';
-import { targetsOfStep } from '../../plan/prepare/prepare.ts';
+import { targetOfPlaybook } from '../../plan/prepare/prepare.ts';
 import { allNeedsOf, stacksNeeding } from '../../playbook/config/stacks.ts';
 import { readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import { outputNamesIn } from '../../playbook/files/playbook-name.ts';
@@ -170,14 +170,8 @@ async function readAtTarget(call: Call, workspace: Workspace, emulator: boolean,
   const [endpoint] = emulator ? [] : state.targets.filter((one) => one !== 'cloud' && one !== 'emulator');
   if (endpoint === undefined) return { state, target: usual };
   const playbook = await load();
-  const target = playbook === null ? endpoint : destinationOf(playbook);
+  const target = playbook === null ? endpoint : targetOfPlaybook(playbook) || 'cloud';
   return { state: await readLogEarly(call, workspace, target), target };
-}
-
-function destinationOf({ steps, defaults = [] }: Playbook): string {
-  const running = steps.filter(({ skip }) => skip === null);
-  const targets = (running.length > 0 ? running : defaults.slice(0, 1)).flatMap(targetsOfStep);
-  return [...new Set(targets)].sort().join(' ') || 'cloud';
 }
 
 /** Null unless another stack needs the run's. */
