@@ -28,3 +28,9 @@ export function snakeCase(key: string): string {
 export function upperFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
+
+/** The character as an escape that YAML and HCL both read: `\u00e9`, or `\U0001f600`. */
+export function unicodeEscape(character: string): string {
+  const digits = Number(character.codePointAt(0)).toString(16);
+  return digits.length > 4 ? `\\U${digits.padStart(8, '0')}` : `\\u${digits.padStart(4, '0')}`;
+}

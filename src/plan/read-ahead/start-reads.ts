@@ -4,7 +4,15 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authoritative-grants.ts';
-import { isKnown, isUnknown, objectOf, once, referencesIn, type ValueObject } from '../../core/values/value.ts';
+import {
+  isKnown,
+  isUnknown,
+  mapMembers,
+  objectOf,
+  once,
+  referencesIn,
+  type ValueObject,
+} from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { lastRecordOf } from '../../ownership/identity/step-records.ts';
 import type { AheadReader } from '../../providers/lifecycle-provider.ts';
@@ -74,9 +82,7 @@ function asLogged(item: PreparedStep, ownership: Ownership): StepRun | null {
 
 function withLogged(desired: ValueObject, { lastDesired }: Owned): ValueObject {
   const logged = objectOf(lastDesired);
-  return Object.fromEntries(
-    Object.entries(desired).map(([key, value]) => [key, isKnown(value) ? value : (logged[key] ?? value)]),
-  );
+  return mapMembers(desired, (value, key) => (isKnown(value) ? value : (logged[key] ?? value)));
 }
 
 /** The step's target with its names resolved. Null if that fails, or if the guard refuses the values. */

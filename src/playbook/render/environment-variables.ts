@@ -6,6 +6,7 @@ import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-words
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { isHidden } from '../../core/values/redaction-marks.ts';
 import type { JsonObject } from '../../core/values/value.ts';
+import { mapMembers } from '../../core/values/value.ts';
 import { TemplateError } from '../template/expression.ts';
 import { Missing, similarKey } from '../template/path-lookup.ts';
 
@@ -72,11 +73,8 @@ export class ExposedEnv {
 
   /** The value of `env`. While tracing, every variable is a secret, so that a result tells which ones it came from. */
   values(isTracing: boolean): RenderedObject {
-    return Object.fromEntries(
-      Object.entries(this.exposed).map(([name, value]) => [
-        name,
-        isTracing || this.#isSecret(name) ? Secret.of(value, ENV + name) : value,
-      ]),
+    return mapMembers(this.exposed, (value, name) =>
+      isTracing || this.#isSecret(name) ? Secret.of(value, ENV + name) : value,
     );
   }
 

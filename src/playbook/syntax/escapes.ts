@@ -1,3 +1,5 @@
+import { unicodeEscape } from '../../core/text/characters.ts';
+
 // The characters that a written playbook must not show as they are.
 
 // Control and format characters (bidi controls, zero-width ones), lone surrogates, line and paragraph separators.
@@ -16,10 +18,5 @@ export function fitsBlock(text: string): boolean {
 }
 
 export function escapeLine(line: string): string {
-  return line.replace(UNSAFE_ALL, escapeCharacter).replace(RUNNER, '#\\x23');
-}
-
-function escapeCharacter(character: string): string {
-  const code = character.codePointAt(0) ?? 0;
-  return code > 0xffff ? `\\U${code.toString(16).padStart(8, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
+  return line.replace(UNSAFE_ALL, unicodeEscape).replace(RUNNER, '#\\x23');
 }

@@ -2,7 +2,14 @@
 
 import { type CommonKeys, EXAMPLE_PLACES, type PlaceKey } from '../../../core/steps/common-keys.ts';
 import { withDeclared } from '../../../core/values/declared-results.ts';
-import { atOtherPath, isUnknown, type Unknown, unknownOf, type Value } from '../../../core/values/value.ts';
+import {
+  atOtherPath,
+  isUnknown,
+  soleReference,
+  type Unknown,
+  unknownOf,
+  type Value,
+} from '../../../core/values/value.ts';
 import { type InputPath, type LinkProblem, missingKey } from '../../kit/inputs.ts';
 
 /** A parent or reference that the step gives by its short name, with the full name that it stands for. */
@@ -76,8 +83,8 @@ export function shortIdOf(value: Value | undefined): string | null {
 
 /** The address `x`, if the value is `"{{ steps.x.resource.name }}"` and nothing else. */
 export function stepNamedBy(value: Value | undefined): string | undefined {
-  const [only, ...others] = (isUnknown(value) && value.parts?.filter((part) => part !== '')) || [];
-  return typeof only === 'object' && others.length === 0 && only.path === 'resource.name' ? only.address : undefined;
+  const only = soleReference(value);
+  return only?.path === 'resource.name' ? only.address : undefined;
 }
 
 /** The name with a step's `selfLink` in place of the `name` or `id` that it starts with. Null if it starts otherwise. */

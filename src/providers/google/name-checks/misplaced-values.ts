@@ -5,7 +5,7 @@ import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
 import { lastId } from '../../../core/text/last-part.ts';
 import { memberAt } from '../../../core/value-paths.ts';
-import { isUnknown, textAt, type Value } from '../../../core/values/value.ts';
+import { isUnknown, soleReference, textAt, type Value } from '../../../core/values/value.ts';
 import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { stepNamedBy } from '../definition/place-keys.ts';
 import { placeIn } from '../generic/input/short-references.ts';
@@ -45,8 +45,8 @@ export function misfitOf(step: NamingStep, referring: Referring, declared: Decla
 
 /** The step and the path of the one result that a value consists of. */
 function resultIn(value: Value, declared: DeclaredNames) {
-  const [only, ...others] = (isUnknown(value) && value.parts?.filter((part) => part !== '')) || [];
-  if (typeof only !== 'object' || others.length > 0) return undefined;
+  const only = soleReference(value);
+  if (only === undefined) return undefined;
   const source = declared.at(only.address);
   return source && { source, result: only.path };
 }

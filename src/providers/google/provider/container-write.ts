@@ -3,7 +3,15 @@ import { managedFields } from '../../../core/changes/diff.ts';
 import { type Diagnostic, detailText, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { Observation } from '../../../core/steps/action-spec.ts';
-import { display, isJsonObject, type Json, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
+import {
+  display,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  mapMembers,
+  omit,
+  textAt,
+} from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../write-records.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -242,7 +250,5 @@ function reachedFields({ desired, declaration, observation }: WriteOperation, se
   if (seen.kind !== 'present' || observation === null || seen.id !== observation.id) return null;
   const then = managedFields(desired, observation.actual, declaration.fields);
   const left = seen.change.diff;
-  return Object.fromEntries(
-    Object.entries(desired).map(([field, wanted]) => [field, field in left ? (then[field] ?? null) : display(wanted)]),
-  );
+  return mapMembers(desired, (wanted, field) => (field in left ? (then[field] ?? null) : display(wanted)));
 }

@@ -1,7 +1,7 @@
 // Reads the settings that a kind's `watching.settings` names from `yc`'s JSON.
 
 import { valueAt } from '../../../core/value-paths.ts';
-import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
 import type { KindTraits } from '../kind-types.ts';
 import { chosenPart } from './undeclared-deploy-settings.ts';
 
@@ -12,7 +12,5 @@ export function settingAt(path: string, usual?: Json) {
 
 /** All watched settings of the kind, each null while it has its default. */
 export function watchedSettingsOf({ watching }: KindTraits, row: unknown): JsonObject {
-  return Object.fromEntries(
-    Object.entries(watching?.settings ?? {}).map(([key, read]) => [key, chosenPart(read(objectOf(row)))]),
-  );
+  return mapMembers(watching?.settings ?? {}, (read) => chosenPart(read(objectOf(row))));
 }

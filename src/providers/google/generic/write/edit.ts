@@ -1,7 +1,7 @@
 import { distinctBy } from '../../../../core/distinct.ts';
 import { type Keys, withValue } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, mapMembers, objectOf, omit } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/field-node.ts';
 import { merge } from '../merge/merge.ts';
@@ -195,5 +195,5 @@ function patchOf(managed: Json | undefined, next: Json | undefined): Json {
 function withoutNulls(value: Json): Json {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (!isJsonObject(value)) return value;
-  return Object.fromEntries(Object.entries(mergePatch({}, value)).map(([key, item]) => [key, withoutNulls(item)]));
+  return mapMembers(mergePatch({}, value), withoutNulls);
 }

@@ -18,6 +18,7 @@ import {
 import { type Changed, type FieldNode, isChanged, type Merged, type MergeInput, ofKind } from '../merge/field-node.ts';
 import type { Field } from '../model/field.ts';
 import { REVISION, type Resource } from '../model/resource.ts';
+import { fieldsAlong } from '../secrets/live-secrets.ts';
 import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from './edit.ts';
 import { methodOf, routedParts } from './method-for-field.ts';
 import { updateWrites } from './update-requests.ts';
@@ -107,13 +108,7 @@ export function canClear(resource: Resource, node: FieldNode, withObject = false
   if (keys.length > 1 && resource.schema.at(keys[0] ?? '').isOfMembers) return false;
   const method = methodOf(resource, { node });
   const forbids = (one: Field) => (method === 'own' ? one.isIn('fixed') : one.isFixed);
-  return method !== null && !fieldsAlong(resource.schema, keys).some(forbids);
-}
-
-function fieldsAlong(object: Field, [key, ...rest]: readonly string[]): Field[] {
-  if (key === undefined) return [];
-  const field = object.type === 'list' ? object.item : object.at(key);
-  return [field, ...fieldsAlong(field, rest)];
+  return method !== null && !fieldsAlong(resource.schema, keys).slice(1).some(forbids);
 }
 
 /** The reasons why no update can be sent. `fixed` lists the changed fields that only a replacement changes. */

@@ -1,4 +1,4 @@
-import { isJsonObject, type Json } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, mapMembers } from '../../../../core/values/value.ts';
 
 // Cloud DNS reads a TXT value as a zone file does: without quotes, each word is a string of its own, and a reader
 // joins the strings without blanks.
@@ -49,11 +49,9 @@ export function withQuotedTxt(value: Json, isTxt = false): Json {
   if (Array.isArray(value)) return value.map((item) => withQuotedTxt(item, isTxt));
   if (!isJsonObject(value)) return value;
   const isInTxt = isTxt || /^(TXT|SPF)$/i.test(String(value['type']));
-  const members = Object.entries(value).map(([key, item]) => [
-    key,
+  return mapMembers(value, (item, key) =>
     isInTxt && key === 'rrdatas' && Array.isArray(item)
       ? item.map((one) => quote(String(one)))
       : withQuotedTxt(item, isInTxt),
-  ]);
-  return Object.fromEntries(members);
+  );
 }
