@@ -22,7 +22,7 @@ import { hooksOf } from '../hooks.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { readNewAddress, whyAddressIsHeld } from '../machine/address-reads.ts';
-import { createErrors, fillErrors } from '../machine/machine-files.ts';
+import { writeErrors } from '../machine/machine-files.ts';
 import { lostAddress, lostAddressParts } from '../machine/public-address.ts';
 import type { CopyPlace } from '../private-copy.ts';
 import { Search } from '../read/find-resource.ts';
@@ -49,10 +49,7 @@ export async function assessWrite(
 ): Promise<Assessment> {
   const { noun } = kindOf(target.declaration.action.resourceType);
   // A result may spoil a file, and a replacement must learn that before it deletes the machine.
-  const obstacles = [
-    ...(write.kind === 'delete' ? [] : await fillErrors(target, files)),
-    ...(write.kind === 'create' ? await createErrors(target, files) : []),
-  ];
+  const obstacles = write.kind === 'delete' ? [] : await writeErrors(target, files, write.kind === 'create');
   if (obstacles.length > 0) return { obstacles, warnings: [] };
   if (write.kind === 'create') return await assessCreate(write.replaces, target, reads);
   const live = await find();

@@ -67,16 +67,15 @@ export async function machineFileProblems(machine: Machine, place: CopyPlace | n
   return (await Promise.all(checked)).flatMap(({ problems }) => problems);
 }
 
-/** The errors that only a new machine has. No check without the cloud can tell that it is new. */
-export async function createErrors(machine: Machine, place: CopyPlace): Promise<readonly Diagnostic[]> {
-  return USER_DATA.input in machine.declaration.options
-    ? errorsAmong((await check(USER_DATA, machine, place)).ofCreate)
-    : [];
-}
-
-/** The errors that the variables' present values cause. */
-export async function fillErrors(machine: Machine, place: CopyPlace): Promise<readonly Diagnostic[]> {
-  return VARIABLES in machine.desired ? errorsAmong(await machineFileProblems(machine, place)) : [];
+/** The errors that no check without the cloud can find: those of the variables' present values, and of a new machine. */
+export async function writeErrors(machine: Machine, place: CopyPlace, isNew: boolean): Promise<readonly Diagnostic[]> {
+  const isFilled = VARIABLES in machine.desired;
+  const isDue = (file: MachineFile) => file.isSent(machine.desired) && (isFilled || (isNew && file === USER_DATA));
+  const checked = await Promise.all(FILES.filter(isDue).map((file) => check(file, machine, place)));
+  return errorsAmong([
+    ...(isFilled ? checked.flatMap(({ problems }) => problems) : []),
+    ...(isNew ? checked.flatMap(({ ofCreate }) => ofCreate) : []),
+  ]);
 }
 
 /** The text for the file's private copy. Throws DiagnosticError, which never quotes the file. */
