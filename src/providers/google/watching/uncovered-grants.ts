@@ -40,33 +40,10 @@ const PROJECT = /^projects\/[^/]+$/;
 
 /** Finds the live grants, and the members of groups, that no stack owns. */
 export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): Promise<FoundGrants> {
-  const urns = urnsByResourceId(request.all);
+  const query = policyQueryOf(request);
   const withProjectId = (name: string) =>
-    name.replace(/(?<=(?:^|\/)projects\/)\d+(?=\/|$)/, (number) => projectIdOf(number, (id) => urns.get(id) ?? []));
-  const covered = new Set<string>();
-  const ofEntries = new Set<string | null>();
-  for (const { provider, resourceType, lastDesired } of request.all.owned.values()) {
-    const { isGrant, accessIn, accessList } = (provider === 'google' && definitionOf(resourceType, '')?.traits) || {};
-    const desired = objectOf(lastDesired);
-    if (isGrant) covered.add(`${withProjectId(textAt(desired, 'resource'))} ${grantKey(grantOf(desired))}`);
-    // The policy also shows an entry of a bucket's ACL that has a step of its own.
-    else if (accessList === undefined) for (const { urn } of accessIn?.(desired) ?? []) ofEntries.add(urn);
-  }
-  const policies = new Map<string, Policy>();
-  for (const resource of request.leftOutPolicies ?? [])
-    policies.set(resource, { resource, holder: undefined, isRequired: false, stack: request.mine[0]?.stack ?? '' });
-  for (const { owned, name, isOwn, isRequired } of request.mine.flatMap(policiesOf)) {
-    const resource = withProjectId(name);
-    if (!(/^[a-zA-Z]+\/[^/]+$/.test(resource) || takesGrants(resource))) continue;
-    const known = policies.get(resource);
-    const holder = isOwn ? owned : known?.holder;
-    policies.set(resource, {
-      resource,
-      holder,
-      isRequired: isRequired || known?.isRequired === true,
-      stack: holder?.stack ?? owned.stack,
-    });
-  }
+    name.replace(/(?<=(?:^|\/)projects\/)\d+(?=\/|$)/, (number) => projectIdOf(number, query.urnsOf));
+  const policies = namedPolicies(request, withProjectId);
   const homes = await homePolicies(
     request.isOnlyPublic ? [] : request.mine,
     [...policies.keys()],
@@ -77,31 +54,15 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const sorted = [...policies.values(), ...homes.policies]
     .filter(isDue)
     .sort((a, b) => compareText(a.resource, b.resource));
-  const owned = [...request.all.owned.values()];
-  const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
-  // An entry that only the create sent counts as owned too.
-  const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
-  const memberships = owned.filter(
-    ({ provider, resourceType }) => provider === 'google' && definitionOf(resourceType, '')?.traits?.membership,
-  );
-  const urnsOf = (id: string) => urns.get(id) ?? [];
-  const query = { now: request.now ?? Date.now(), resources, granted, memberships, urnsOf };
   const isAskedFor = ({ member }: Grant) => !request.isOnlyPublic || EVERYBODY.includes(member);
   const ofPolicies = await mapSome(sorted, (policy) => liveGrants(policy, query, reads, isAskedFor));
   const results = [
     ...ofPolicies,
     ...(await mapSome(groupsOf(request.mine).filter(isDue), (group) => membersOf(group, query, reads))),
   ];
-  const isRecorded = (grant: LiveGrant) =>
-    covered.has(`${grant.desired['resource']} ${grantKey(grantOf(grant.desired))}`) ||
-    [grant.urn, ...grant.aliases].some((urn) => request.all.owned.has(urn) || ofEntries.has(urn));
-  const isNamed = memberMatcher(request.leaveOut ?? []);
-  const whyLeftOut = ({ kept, isFinding, desired }: LiveGrant) => {
-    if (request.includesKept) return null;
-    // `--leave-out` takes the place of the list of agents.
-    if (kept !== null && !isFinding && (kept !== KEPT.agents || request.leaveOut === null)) return kept;
-    return isNamed(textAt(desired, 'member')) ? LEFT_OUT_MEMBERS : null;
-  };
+  const owned = [...request.all.owned.values()];
+  const isRecorded = recordedIn(request.all, withProjectId);
+  const whyLeftOut = reasonsToLeaveOut(request);
   const exemptionsIn = exemptionFinder(owned, withProjectId);
   const reasons = new Map(
     results.flatMap(({ policy: { stack, holder }, grants }) =>
@@ -127,6 +88,63 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     ),
     searched: results.flatMap(({ searched }) => searched ?? []),
     diagnostics: [...results, homes].flatMap(({ diagnostics }) => diagnostics),
+  };
+}
+
+/** What the log says of the owned resources, for judging a live policy. */
+function policyQueryOf({ all, now = Date.now() }: GrantsQuery) {
+  const [owned, urns] = [[...all.owned.values()], urnsByResourceId(all)];
+  const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
+  // An entry that only the create sent counts as owned too.
+  const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
+  const memberships = owned.filter((one) => traitsOf(one).membership);
+  return { now, resources, granted, memberships, urnsOf: (id: string) => urns.get(id) ?? [] };
+}
+
+function traitsOf({ provider, resourceType }: Owned) {
+  return (provider === 'google' && definitionOf(resourceType, '')?.traits) || {};
+}
+
+/** By resource: the policies that the stack's own resources and grants name, and those that an earlier search left out. */
+function namedPolicies({ mine, leftOutPolicies = [] }: GrantsQuery, withProjectId: (name: string) => string) {
+  const policies = new Map<string, Policy>();
+  for (const resource of leftOutPolicies)
+    policies.set(resource, { resource, holder: undefined, isRequired: false, stack: mine[0]?.stack ?? '' });
+  for (const { owned, name, isOwn, isRequired } of mine.flatMap(policiesOf)) {
+    const resource = withProjectId(name);
+    if (!(/^[a-zA-Z]+\/[^/]+$/.test(resource) || takesGrants(resource))) continue;
+    const known = policies.get(resource);
+    const holder = isOwn ? owned : known?.holder;
+    const stack = holder?.stack ?? owned.stack;
+    policies.set(resource, { resource, holder, isRequired: isRequired || known?.isRequired === true, stack });
+  }
+  return policies;
+}
+
+/** Returns a test for whether any stack owns a live grant. */
+function recordedIn({ owned }: GrantsQuery['all'], withProjectId: (name: string) => string) {
+  const covered = new Set<string>();
+  const ofEntries = new Set<string | null>();
+  for (const one of owned.values()) {
+    const { isGrant, accessIn, accessList } = traitsOf(one);
+    const desired = objectOf(one.lastDesired);
+    if (isGrant) covered.add(`${withProjectId(textAt(desired, 'resource'))} ${grantKey(grantOf(desired))}`);
+    // The policy also shows an entry of a bucket's ACL that has a step of its own.
+    else if (accessList === undefined) for (const { urn } of accessIn?.(desired) ?? []) ofEntries.add(urn);
+  }
+  return (grant: LiveGrant) =>
+    covered.has(`${grant.desired['resource']} ${grantKey(grantOf(grant.desired))}`) ||
+    [grant.urn, ...grant.aliases].some((urn) => owned.has(urn) || ofEntries.has(urn));
+}
+
+/** Returns a function that says why a grant is no finding. Else null. */
+function reasonsToLeaveOut({ includesKept, leaveOut }: GrantsQuery) {
+  const isNamed = memberMatcher(leaveOut ?? []);
+  return ({ kept, isFinding, desired }: LiveGrant) => {
+    if (includesKept) return null;
+    // `--leave-out` takes the place of the list of agents.
+    if (kept !== null && !isFinding && (kept !== KEPT.agents || leaveOut === null)) return kept;
+    return isNamed(textAt(desired, 'member')) ? LEFT_OUT_MEMBERS : null;
   };
 }
 
