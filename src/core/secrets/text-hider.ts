@@ -1,4 +1,3 @@
-import { append } from '../graph.ts';
 import { REDACTED } from '../values/redaction-marks.ts';
 
 /** Up to so many forms, a search for each is the quickest way to clear a text. */
@@ -15,8 +14,8 @@ export function textHider(
 ): (text: string) => string {
   const forms = [...new Set(secrets.flatMap(formsOf))].filter(({ length }) => length >= shortest);
   // There may be thousands of secrets, so they are looked up by their first characters.
-  const byStart = new Map<string, string[]>();
-  for (const form of forms.sort((a, b) => b.length - a.length)) append(byStart, form.slice(0, shortest), form);
+  forms.sort((a, b) => b.length - a.length);
+  const byStart = Map.groupBy(forms, (form) => form.slice(0, shortest));
   return (text) => {
     if (forms.length <= FEW && !forms.some((form) => text.includes(form))) return text;
     let [shown, from] = ['', 0];

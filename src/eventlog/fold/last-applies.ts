@@ -20,7 +20,7 @@ export class LastApplies {
   readonly #byStack = new Map<string, Draft[]>();
 
   constructor(from: readonly LoggedApply[] = []) {
-    for (const apply of from) this.#byStack.set(apply.stack, [...(this.#byStack.get(apply.stack) ?? []), { ...apply }]);
+    for (const apply of from) this.#byStack.getOrInsert(apply.stack, []).push({ ...apply });
   }
 
   add({ stack, digest, playbook, forgotten }: AppliedFact, isDelete: boolean, recordedAt: string | null): void {

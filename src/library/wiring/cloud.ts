@@ -138,6 +138,5 @@ export const OFFLINE: Unusable = { kind: 'unusable', why: diagnostic('UNDECIDED'
 
 /** Calls `open` once for each key. Keys are compared as JSON. */
 export function openOnce<T>(opened: Map<string, T>, key: unknown, open: () => T): T {
-  const text = JSON.stringify(key);
-  return opened.getOrInsertComputed(text, open);
+  return opened.getOrInsertComputed(JSON.stringify(key), open);
 }

@@ -29,7 +29,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     playbookSteps: all.flatMap(({ playbookSteps = [] }) => playbookSteps),
     violations: first.violations && all.flatMap(({ violations = [] }) => violations),
     grants: all.some(({ grants }) => grants)
-      ? distinct(
+      ? distinctBy(
           all.flatMap(({ grants = [] }) => grants),
           ({ urn }) => urn,
         )
@@ -106,6 +106,6 @@ export function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
   });
 }
 
-function distinct<T>(items: readonly T[], keyOf: (item: T) => string = (item) => JSON.stringify(item)): readonly T[] {
-  return distinctBy(items, keyOf);
+function distinct<T>(items: readonly T[]): readonly T[] {
+  return distinctBy(items, (item) => JSON.stringify(item));
 }

@@ -321,24 +321,20 @@ function folderReads(yc: Yc) {
     yc,
     /** A listed resource with the fields that its list lacks. */
     whole: (definition: KindDefinition, live: Live) =>
-      remembered(wholes, `${live.kind} ${live.id}`, async () => {
+      wholes.getOrInsertComputed(`${live.kind} ${live.id}`, async () => {
         const got = definition.requests.getFlags === undefined ? live : await ids(definition)(live.id);
         return (await details(definition)(got.id))(got);
       }),
     /** Starts the read of the details that `whole` adds. An error of it shows only there. */
     startDetails: (definition: KindDefinition, value: string) => void details(definition)(value).catch(() => undefined),
     items: (definition: ChildKind, parent: Parent) =>
-      remembered(items, `${definition.kind} ${parent.id}`, () => withCurrent(definition, parent)),
+      items.getOrInsertComputed(`${definition.kind} ${parent.id}`, () => withCurrent(definition, parent)),
     version: once<ReturnType<typeof readVersion>, void>(() => readVersion(yc)),
     list,
     get: (definition: KindDefinition, value: string) => ids(definition)(value),
     getByName: (definition: KindDefinition, value: string) => names(definition)(value),
     folder,
   };
-}
-
-function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
-  return known.getOrInsertComputed(key, make);
 }
 
 /** Lists a kind. If the list is cut off, the resource of this name is looked up and added. */

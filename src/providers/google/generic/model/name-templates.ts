@@ -82,10 +82,12 @@ export const namingOf = onceWeakly((kind: ApiKind): Naming => {
   const collections = exact.length > 0 ? exact : all;
   const { templates, aliases = {} } = kind.rules.naming;
   const { idSuffixes } = kind.rules.service;
-  const ofParents = (some: readonly Collection[]) =>
-    unique(some.flatMap((one) => derived(one.parentPattern, false, idSuffixes)));
-  const ofNames =
-    templates?.map(templateOf) ?? unique(collections.flatMap(({ pattern }) => derived(pattern, true, idSuffixes)));
+  const ofParents = (some: readonly Collection[]) => [
+    ...new Set(some.flatMap((one) => derived(one.parentPattern, false, idSuffixes))),
+  ];
+  const ofNames = templates?.map(templateOf) ?? [
+    ...new Set(collections.flatMap(({ pattern }) => derived(pattern, true, idSuffixes))),
+  ];
   const isNamedByGoogle = (one: Collection) => mayOmitName(one) && one.create?.carries === undefined;
   const schemas = all.slice(0, 1).map(Field.of);
   const isField = once((key) => schemas.some((one) => one.writableKeys.includes(key) && !one.at(key).isOutputOnly));
@@ -119,10 +121,6 @@ export const namingOf = onceWeakly((kind: ApiKind): Naming => {
     isField,
   };
 });
-
-function unique(templates: readonly NameTemplate[]): readonly NameTemplate[] {
-  return [...new Set(templates)];
-}
 
 /** The first template with the best of these sorts of place. Null stands for a global one. */
 export function placedIn<T>(
