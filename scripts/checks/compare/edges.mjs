@@ -22,8 +22,8 @@ export function keepingPlans(checkout) {
 
 /** For each step, the steps that it waits for, each with the sorts of edge that ask for more than order. */
 export function edgesOf({ steps }) {
-  const waitsOf = (item) => {
-    const edges = [{ sort: 'dependency', to: item.dependsOn }, { sort: 'order', to: item.after }, ...item.edges];
+  const waitsOf = ({ dependsOn, after, edges: further = [] }) => {
+    const edges = [{ sort: 'dependency', to: dependsOn }, { sort: 'order', to: after }, ...further];
     const sorts = new Map();
     for (const { sort, to } of edges)
       for (const address of [to].flat().filter((one) => steps.has(one)))
