@@ -196,7 +196,7 @@ class World {
   }
 
   declare(name, workflow, own) {
-    const defaults = { ...this.cloud.defaults, ...own, reconcile: 'enforce', protect: false };
+    const defaults = { ...this.cloud.defaults, ...own, reconcile: 'enforce', protect: false, prune: false };
     this.write(`${name}.yaml`, { apiVersion: 'infra/v1', metadata: { name }, defaults, workflow });
   }
 
