@@ -194,7 +194,8 @@ function operandsOf(command: MethodName, { playbooks, name, subject }: Options) 
   if (needsSubject && typeof subject !== 'string') throw failure('USAGE', 'The option subject must be a string.');
   if (command === 'history' && given.playbooks.length > 0)
     throw failure('USAGE', 'history has no option playbooks.', 'choose the runs with the option stack');
-  if (needsSubject) return { ...given, subject };
+  // Also without one, since `init` has a flag of that name, whose default would take its place.
+  if (command === 'why' || command === 'show') return { ...given, subject };
   if (command !== 'output') return given;
   if (given.playbooks.length > 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
   if (name !== undefined && typeof name !== 'string') throw failure('USAGE', 'The option name must be a string.');
