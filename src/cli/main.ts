@@ -1,4 +1,4 @@
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, messageOf } from '../core/diagnostics.ts';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
 import { deferOptimisingHttpParser } from './host/http-parser.ts';
 import { processHost, silenceDebugging } from './host/process-host.ts';
@@ -17,7 +17,12 @@ export async function main(): Promise<void> {
     process.exit(failure !== null && code === EXIT.done ? EXIT.provider : code);
   };
   const crash = (error: unknown): void => {
-    void reportFailure(host, argv, 'infra', error).then(end);
+    // A report may need a chunk that the installation lacks. That failure must not be reported in turn, without end.
+    const reportPlainly = (): ExitCode => {
+      host.stderr.write(`infra: ${messageOf(error)}\n`);
+      return EXIT.bug;
+    };
+    void reportFailure(host, argv, 'infra', error).catch(reportPlainly).then(end);
   };
   process.on('uncaughtException', crash);
   process.on('unhandledRejection', crash);
