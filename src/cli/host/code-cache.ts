@@ -1,6 +1,6 @@
 // Node's own compile cache is taken before a file runs, so it lacks nearly every function. This one is taken at the exit.
 import { accessSync, constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire, wrap } from 'node:module';
+import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
@@ -8,6 +8,8 @@ import { crc32 } from 'node:zlib';
 import { type CodeCacheFolder, codeCacheFolder } from './code-cache-folder.ts';
 
 const SEAL_BYTES = 4;
+const HEAD = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
+const TAIL = Buffer.from('\n})');
 
 interface Chunk {
   readonly path: string;
@@ -32,10 +34,11 @@ export function useCodeCache(dist: string, command = ''): void {
     if (dirname(file) !== dist) return extensions['.js'](loading, file);
     // The cache keeps this name, so it has no folder. It is a copy, because V8 stores a slice with its whole string.
     const filename = Buffer.from(basename(file)).toString();
-    const source = readFileSync(file);
+    // Joined as bytes, a large source stays off V8's heap. There it would bring the first full collection forward.
+    const source = Buffer.concat([HEAD, readFileSync(file), TAIL]);
     const [path, origin] = [join(folder.path, `${filename}.v8`), crc32(source, node)];
     const cachedData = readSealed(path, origin);
-    const script = new Script(wrap(source.toString()), { filename, cachedData });
+    const script = new Script(source.toString(), { filename, cachedData });
     isComplete &&= cachedData !== undefined;
     chunks.push({ path, script, origin });
     const { exports } = loading;
