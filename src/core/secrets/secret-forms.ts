@@ -25,11 +25,16 @@ const ISSUED_TOKENS = [
 const ARGUMENT =
   /^(?=.*$)-{0,2}(?!secret[=:])(?<name>\w[\w.-]*)(=|: ?)(?![$\s])(?<secret>((?<=^\w[\w.-]*=)|(?=¤))\S((?!;[\w ]{1,40}=)\S){0,99999}|((?! -).){1,99999})/dg;
 
-// biome-ignore format: a table
-const FORMS: readonly Form[] = [
-  // An issued token, which does not start in the middle of base64. A Telegram bot's token. A private key.
+/** An issued token, which does not start in the middle of base64, and a Telegram bot's token. */
+const TOKEN_FORMS: readonly Form[] = [
   { form: new RegExp(String.raw`(?<![\w+/-])(?<secret>(${ISSUED_TOKENS.join('|')})[\w-]*)`, 'dg') },
   { form: /(?<!\d)(?<secret>\d{5,}:AA[\w-]{30,})/dg },
+];
+
+// biome-ignore format: a table
+const FORMS: readonly Form[] = [
+  ...TOKEN_FORMS,
+  // A private key
   { form: /-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(?<secret>.*?)(?=-----END |$)/dgs },
   // postgres://app:SECRET@db. The user may be an email address, and the password may have `@`, or be base64.
   { form: /:\/\/+[^\s:/]*:(?<secret>[^\s/@]+(@[^\s/@"',]+){0,9}|(?!\d+\/)[\w+][\w+/=]{1,100})@/dg },
@@ -72,9 +77,11 @@ const FORMS: readonly Form[] = [
   { form: /^jdbc:\S{1,200}[:/]\w{1,80}\/(?<secret>[^\s@]{1,200})@/dgi, only: 'undeclared' },
 ];
 
-/** Every form without a scope has one of these, and most strings of a plan have none. */
+/** Every token has a long word, but so have many names of resources. So such a word alone calls for no other form. */
+const MAY_HAVE_TOKEN = /(?<![\w-])[\w-]{22}/;
+/** Every other form without a scope has one of these, and most strings of a plan have none. */
 const MAY_HAVE_FORM = new RegExp(
-  String.raw`[@=]|[\w-]{22}|${MAY_BE_SECRET.source}|bearer|curl|mysql|identified|hook|hc-ping|services\\?/T|macros`,
+  String.raw`[@=]|${MAY_BE_SECRET.source}|bearer|curl|mysql|identified|hook|hc-ping|services[\\/]+T|macros`,
   'i',
 );
 /** A quoted text, or a word of a shell or a query. A scheme such as `Bearer` may come first. */
@@ -139,13 +146,14 @@ function isDoubtfulUrl(url: string): boolean {
 
 /** Where each secret starts and ends in the text, form by form. */
 function* secretsIn(text: string, scope?: Scope): Generator<readonly [number, number]> {
-  if (!MAY_HAVE_FORM.test(text) && !(scope !== undefined && text.includes(':'))) return;
+  const mayHaveAny = MAY_HAVE_FORM.test(text) || (scope !== undefined && text.includes(':'));
+  if (!mayHaveAny && !MAY_HAVE_TOKEN.test(text)) return;
   // JSON may escape a URL's slashes. Neither replacement moves a character.
   const plain = text
     .replaceAll('¤', '_')
     .replace(PLACEHOLDER, ({ length }) => '¤'.repeat(length))
     .replaceAll('\\/', '//');
-  for (const { form, if: holds, only } of FORMS) {
+  for (const { form, if: holds, only } of mayHaveAny ? FORMS : TOKEN_FORMS) {
     if (only !== undefined && (only === 'one line' ? text.includes('\n') : only !== scope)) continue;
     if (plain.search(form) < 0) continue;
     let end = 0;

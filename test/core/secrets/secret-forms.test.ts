@@ -134,6 +134,10 @@ const HARMLESS = [
   `ssh-ed25519 AAAAC3Nza/YC${filler(38)} ops@acme.example`,
 ];
 
+it('finds a webhook by its path alone, however many slashes it has', () => {
+  expect(blankSecrets('https://chat.example/services//T01/B02/abc', '*')).toBe('https://chat.example/services//*');
+});
+
 describe('a secret of a known form', () => {
   it.each(SECRETS)('is blanked whole, and nothing else is: %j', (marked) => {
     const text = marked.replace(/[«»]/g, '');
