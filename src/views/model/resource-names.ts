@@ -14,6 +14,7 @@ import {
 } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
+import { lazily } from '../../core/values/value.ts';
 import { shellQuote } from '../shell.ts';
 import { displayWidth, escapeText } from '../text.ts';
 import type { DangerLine } from './danger-kinds.ts';
@@ -46,7 +47,20 @@ export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNa
       const tells = (id: string) => subjectTells(described, id);
       const briefs = () => briefSubjects(described);
       const part = () => partOf(described);
-      return { step, words: subjectOf(described).text, titledWords, briefs, part, tells, isFromLog, playbook };
+      // A long report asks several times for each resource, and mostly not for its words.
+      const words = lazily(() => subjectOf(described).text);
+      return {
+        step,
+        get words() {
+          return words();
+        },
+        titledWords,
+        briefs,
+        part,
+        tells,
+        isFromLog,
+        playbook,
+      };
     },
   };
 }
