@@ -27,8 +27,8 @@ interface ShowOptions {
 
 export async function show(call: Call, { subject }: ShowOptions): Promise<{ readonly report: ShowReport }> {
   const { flags, listener } = call;
-  await call.catalogues.loadAll();
   const logged = await readLog(call, subject !== undefined);
+  await call.catalogues.loadFor(logged.state.model.owned.values());
   const { owned, diagnostics } =
     subject === undefined ? await everyResource(call, logged) : await oneResource(call, logged, subject);
   const resources = owned.map(({ last_desired: _applied, ...resource }) => resource);

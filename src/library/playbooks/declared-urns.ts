@@ -10,7 +10,7 @@ import { type Prepared, prepare, withKeysOf } from '../../plan/prepare/prepare.t
 import type { Call } from '../run/call.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { loadWhatLoads } from './load-one-stack.ts';
+import { stackLoaderOf } from './load-one-stack.ts';
 
 export interface DeclaredUrn extends StepUrn {
   /** The address as a fact has it: without the stack and the playbook. */
@@ -24,7 +24,7 @@ export async function declaredUrns(
   stack: string,
   owners: readonly Ownership[],
 ): Promise<readonly DeclaredUrn[]> {
-  return urnsDeclaredBy(call, await loadWhatLoads(call, config, stack), stack, owners);
+  return urnsDeclaredBy(call, await stackLoaderOf(call, config)(stack), stack, owners);
 }
 
 /** The stack's owned resources that the `loaded` playbooks declare. */

@@ -1,6 +1,7 @@
 // The one loader of a stack of infra.yaml: its playbooks and workload files, for each command that is given none.
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
+import { once, onceWeakly } from '../../core/values/value.ts';
 import { type PlanSource, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import { type Configuration, configuredPaths, selectStack } from '../workspace/configuration.ts';
@@ -52,3 +53,8 @@ export async function loadWhatLoads(
   };
   return (await Promise.all(paths.map(loadAlone))).flat();
 }
+
+/** `loadWhatLoads` for each stack, once in a call. `show` and `why` borrow both names and auth from the same playbooks. */
+export const stackLoaderOf = onceWeakly((call: Call, config: Configuration) =>
+  once((stack) => loadWhatLoads(call, config, stack)),
+);

@@ -8,7 +8,7 @@ import type { Call } from '../run/call.ts';
 import { targetOf } from '../workspace/built-in-credentials.ts';
 import { type Configuration, listsPlaybooks, readConfiguration, stackNames } from '../workspace/configuration.ts';
 import { hasLogOnStdin, type LoadedPlaybook, type Workspace } from '../workspace/workspace.ts';
-import { loadWhatLoads } from './load-one-stack.ts';
+import { stackLoaderOf } from './load-one-stack.ts';
 import { openPlaybook } from './open.ts';
 import { inStack } from './resolve-stack-flag.ts';
 
@@ -50,7 +50,7 @@ export async function openIfFound(given: Call): Promise<Opened> {
  * applied ones could, and they can't be opened.
  */
 export async function lendersOf(call: Call, config: Configuration, stack: string): Promise<readonly LoadedPlaybook[]> {
-  const listed = await loadWhatLoads(call, config, stack);
+  const listed = await stackLoaderOf(call, config)(stack);
   if (listed.length > 0) return listed;
   const opened = await openForAuth(withStack(call, stack), config);
   return opened?.loaded ? [opened.loaded] : [];

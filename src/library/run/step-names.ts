@@ -75,10 +75,9 @@ export class StepNames implements KnownSteps {
   /** Loads the providers that only the log has named. */
   async complete(): Promise<void> {
     const catalogues = this.#vocabulary?.catalogues;
-    const isUnloaded = ({ provider }: Pick<Logged, 'provider'>) => !catalogues?.has(provider);
     if (catalogues === undefined || CLOUD_NAMES.every((name) => catalogues.has(name))) return;
     const owned = [...this.#states.values()].flatMap(({ model }) => [...model.owned.values()]);
-    if (owned.some(isUnloaded) || [...this.#facts.values()].flat().some(isUnloaded)) await catalogues.loadAll();
+    await catalogues.loadFor([...owned, ...[...this.#facts.values()].flat()]);
   }
 
   of(urn: string, stack: string | null = null, at?: PastMoment): ReturnType<KnownSteps['of']> {

@@ -4,7 +4,7 @@ import { UNSCOPED } from '../../core/log/facts.ts';
 import { allServicesAt } from '../../core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec, Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
-import { isJsonObject, type JsonObject, once } from '../../core/values/value.ts';
+import { isJsonObject, type JsonObject, once, onceWeakly } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/cloud-readers.ts';
 import { prepare } from '../../plan/prepare/prepare.ts';
 import { entryOfStack } from '../../playbook/config/stacks.ts';
@@ -151,16 +151,18 @@ export function targetOf({ flags, catalogues }: Caller, playbooks: readonly Load
   const origin = endpoint === null ? null : baseUrl(endpoint).origin;
   if (emulator) return 'emulator';
   if (origin !== null) return origin;
-  const targets = playbooks.map(
-    // Ignore --target: it may name an owned resource that no playbook declares.
-    ({ playbook, options }) =>
-      prepare({ catalogues }, playbook, { ...options, targets: [], excludes: [] }, 'plan').target,
-  );
+  const targets = playbooks.map((loaded) => targetOfPlaybook(loaded, catalogues));
   const [first = 'cloud', ...others] = new Set(targets);
   if (others.length === 0) return first;
   const detail = `The playbooks use several clouds (${[first, ...others].join(', ')}), but this command checks one at a time.`;
   throw failure('USAGE', detail, 'choose one with --endpoint, or give fewer playbooks');
 }
+
+/** It links every step, so it is computed once. It ignores --target, which may name a resource that no playbook declares. */
+const targetOfPlaybook = onceWeakly(
+  ({ playbook, options }: LoadedPlaybook, catalogues: Caller['catalogues']) =>
+    prepare({ catalogues }, playbook, { ...options, targets: [], excludes: [] }, 'plan').target,
+);
 
 function mostCommon<Key extends keyof Step>(steps: readonly { readonly step: Step }[], key: Key): Step[Key] | null {
   const groups = Map.groupBy(steps, ({ step }) => JSON.stringify(step[key]));

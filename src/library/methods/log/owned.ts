@@ -23,8 +23,7 @@ export async function logOwned(call: Call): Promise<OwnedReport> {
   );
   const state = withEphemeralStacks(logged, workspace.config);
   // A kind's default protection is in its provider's catalogue.
-  if ([...state.model.owned.values()].some(({ provider }) => !call.catalogues.has(provider)))
-    await call.catalogues.loadAll();
+  await call.catalogues.loadFor(state.model.owned.values());
   // The JSON has the steps as the log has them, and people get their present names.
   if (at === null && flags.format !== 'json')
     await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
