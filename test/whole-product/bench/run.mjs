@@ -1,8 +1,9 @@
 // npm run bench: measures the built CLI against what the machine can do, and writes results.json beside this file.
 // Name suites to run only those: npm run bench -- start-up plans
 // A suite returns figures with their targets: see support/report.mjs.
-// Compare with another built checkout, in alternating runs: npm run bench -- --against ../infra-before
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+// Compare with another built checkout or a commit, in alternating runs: npm run bench -- --against ../infra-before
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,6 +15,7 @@ import { baselines } from './support/baselines.mjs';
 import { bindings } from './support/bindings.mjs';
 import { changedStacks } from './support/changed-stacks.mjs';
 import { coldJob } from './support/cold-job.mjs';
+import { dailyTen, dailyThousand } from './support/daily.mjs';
 import { dataFile } from './support/data-file.mjs';
 import { fileset } from './support/fileset.mjs';
 import { fold, history } from './support/fold.mjs';
@@ -22,7 +24,7 @@ import { doubling, tenfold } from './support/growth.mjs';
 import { livePlan } from './support/live-plan.mjs';
 import { manyResources } from './support/many-resources.mjs';
 import { modules } from './support/modules.mjs';
-import { largePlan, plans, smallPlan, validate } from './support/plans.mjs';
+import { largePlan, mediumPlan, plans, readOnlyPlan, smallPlan, validate } from './support/plans.mjs';
 import { policies } from './support/policies.mjs';
 import { realStacks } from './support/real-stacks.mjs';
 import { references } from './support/references.mjs';
@@ -61,6 +63,10 @@ const MAIN_SUITES = {
 
 const SUITES = {
   ...MAIN_SUITES,
+  'read-only': readOnlyPlan,
+  'medium-plan': mediumPlan,
+  'daily-10': dailyTen,
+  'daily-1000': dailyThousand,
   team,
   'cold-job': coldJob,
   doubling,
@@ -97,6 +103,7 @@ const SUITES = {
 };
 
 const here = fileURLToPath(new URL('.', import.meta.url));
+const root = join(here, '../../..');
 const { values, positionals } = parseArgs({ options: { against: { type: 'string' } }, allowPositionals: true });
 const wanted = positionals.flatMap((name) => (name === 'main' ? Object.keys(MAIN_SUITES) : name));
 const unknown = wanted.filter((name) => !(name in SUITES));
@@ -108,12 +115,13 @@ if (unknown.length > 0) {
 const folder = mkdtempSync(join(tmpdir(), 'infra-bench-'));
 const figures = [];
 try {
+  const against = values.against === undefined ? null : checkoutOf(values.against);
   for (const [name, suite] of Object.entries(SUITES)) {
     if (wanted.length > 0 && !wanted.includes(name)) continue;
     console.error(`${name} ...`);
     const [own, other] = await Promise.all([
-      suite(benchOf(join(here, '../../..'), false)),
-      values.against === undefined ? [] : suite(benchOf(resolve(values.against), true)).catch(reportUnmeasured),
+      suite(benchOf(root, against ?? root)),
+      against === null ? [] : suite({ ...benchOf(against, against), isOther: true }).catch(reportUnmeasured),
     ]);
     for (const [index, figure] of own.entries()) {
       const judged = judge({ suite: name, ...figure }, other[index]);
@@ -132,9 +140,20 @@ writeFileSync(join(here, 'results.json'), `${JSON.stringify({ machine, figures }
  * A suite returns no figures for the other checkout if it has no use for them. Both take the example playbooks of
  * `baseline`, because an older release can't read a newer form.
  */
-function benchOf(checkout, isOther) {
-  const [cli, baseline] = [join(checkout, 'bin/infra.js'), resolve(values.against ?? checkout)];
-  return { checkout, isOther, cli, baseline, folder: mkdtempSync(join(folder, 'suite-')) };
+function benchOf(checkout, baseline) {
+  const cli = join(checkout, 'bin/infra.js');
+  return { checkout, isOther: false, cli, baseline, folder: mkdtempSync(join(folder, 'suite-')) };
+}
+
+/** A folder as it is, or a commit, which `npm ci` builds. */
+function checkoutOf(name) {
+  if (existsSync(name)) return resolve(name);
+  const [checkout, archive] = [mkdtempSync(join(folder, 'checkout-')), join(folder, 'checkout.tar')];
+  console.error(`building ${name} ...`);
+  execFileSync('git', ['archive', '--output', archive, name], { cwd: root });
+  execFileSync('tar', ['-xf', archive, '-C', checkout]);
+  execFileSync('npm', ['ci'], { cwd: checkout });
+  return checkout;
 }
 
 /** An older checkout may lack the feature that a suite measures. */

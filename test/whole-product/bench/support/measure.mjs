@@ -23,11 +23,12 @@ export function run(args, options) {
   return inTurn(() => timed(args, options));
 }
 
-function timed(args, { cwd, env = {}, expect = [0] } = {}) {
+function timed(args, { cwd, env = {}, expect = [0], uid } = {}) {
   return new Promise((done, fail) => {
     const start = performance.now();
     const child = spawn(process.execPath, args, {
       cwd,
+      uid,
       env: { ...environment, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
