@@ -19,5 +19,9 @@ export function searchableText(bytes: Uint8Array): string {
 
 /** A lone carriage return becomes `\n`, because YAML 1.2 reads it as a line break. */
 function decode(bytes: Uint8Array, options: { fatal: boolean }): string {
-  return new TextDecoder(encodingOf(bytes), options).decode(bytes).replace(/\r(?!\n)/g, '\n');
+  // The decoder drops one mark. A file that was converted with its mark may have a second.
+  return new TextDecoder(encodingOf(bytes), options)
+    .decode(bytes)
+    .replace(/^\uFEFF/, '')
+    .replace(/\r(?!\n)/g, '\n');
 }

@@ -11,6 +11,7 @@ describe('a text file is read', () => {
   it.each([
     ['UTF-8', Buffer.from(TEXT)],
     ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${TEXT}`)],
+    ['UTF-8 with two marks', Buffer.from(`\uFEFF\uFEFF${TEXT}`)],
     ['UTF-16, as PowerShell writes it', utf16(TEXT)],
     ['UTF-16 with the other byte order', utf16(TEXT).swap16()],
     ['line ends of an old Mac', Buffer.from(TEXT.replaceAll('\n', '\r'))],
