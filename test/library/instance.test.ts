@@ -73,7 +73,9 @@ it('takes a stack through its life, with the documents of --format json, and pri
   );
   expect((await infra.why({ subject: 'orders' })).history).not.toEqual([]);
   expect(await infra.validate({ playbooks })).toStrictEqual(await printed('validate'));
-  expect(await infra.show()).toStrictEqual(JSON.parse((await infraInside(['show', '--emulator', '--format', 'json'], { cwd })).stdout));
+  expect(await infra.show()).toStrictEqual(
+    JSON.parse((await infraInside(['show', '--emulator', '--format', 'json'], { cwd })).stdout),
+  );
   expect(await infra.show({ subject: 'orders', playbooks })).toStrictEqual(await printed('show', 'orders'));
   expect((await infra.history({ limit: 1, since: '1h' })).runs).toMatchObject([{ outcome: 'done' }]);
   expect((await infra.output({ playbooks, name: 'orders' })).outputs).toEqual({
