@@ -5,8 +5,8 @@ import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics
 import { stackList } from '../../core/steps/reason-phrases.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
-import { realPath } from '../../playbook/files/allowed-paths.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
+import { realPath } from '../../playbook/files/unrecorded-path.ts';
 import type { Call } from '../run/call.ts';
 import { settingsOfStack } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';

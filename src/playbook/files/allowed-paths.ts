@@ -4,7 +4,6 @@ import { realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
-import { orNull } from '../../core/values/value.ts';
 import { isInside } from './globs.ts';
 import { readRecorder } from './read-recorder.ts';
 
@@ -47,9 +46,4 @@ export function refuseHidden(path: string, folder: string): void {
   if (hiddenNamesIn(relative(realPathOf(folder), realPathOf(resolve(folder, path)))).length === 0) return;
   const detail = `${path} is a hidden file, which an untrusted playbook may not read.`;
   throw failure('FILE_UNREADABLE', detail, 'rename or move it');
-}
-
-/** The path without links. One that names no file, as a pipe, a broken link or a shipped module does, stays as it is. */
-export function realPath(path: string): string {
-  return orNull(() => realpathSync.native(path)) ?? path;
 }
