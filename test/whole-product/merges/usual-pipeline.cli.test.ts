@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Machines } from './support/machines.ts';
 import { playMany } from './support/play-many.ts';
-import { type Edit, ONE_JOB, type Pipeline, TWO_JOBS } from './support/repository.ts';
+import { type Edit, ONE_JOB, type Pair, type Pipeline, TWO_JOBS } from './support/repository.ts';
 import { type Event, GUARDED, NEEDLESS, NEEDLESS_BY_TIP, Sequence, type Story } from './support/sequence.ts';
 import { drawUsualStories } from './support/stories.ts';
 
@@ -16,6 +16,7 @@ const REVERT = merging({ kind: 'revert', mergesAgo: 0 });
 const ORDERS: Edit = { kind: 'edit', item: 'orders' };
 const LABEL: Edit = { kind: 'label', stack: 'net' };
 const stopped = (stack: 'cart' | 'pay'): Event => ({ ...APPROVE, trouble: { kind: 'kill', stack } });
+const UNDO: Event = { kind: 'undo' };
 const REPEAT: Event = { kind: 'repeat', pick: 0 };
 
 /** Each breaks its rule in the pipeline without guards. */
@@ -66,6 +67,26 @@ describe.each(['github', 'gitlab'] as const)('on %s', { timeout: 300_000 }, (for
   test.each(Object.entries(KNOWN))('%s', async (_, [rule, story]) => {
     expect(await told('unguarded', story)).toContain(`broken: ${GUARDED[rule]}`);
     await told('usual', story);
+  });
+
+  test.each<Pair>(['rotation', 'succession', 'narrowing'])(
+    'the second half of a %s is applied after the first, and never without it',
+    async (of) => {
+      const second: Event = { kind: 'open', edits: [{ kind: 'second', of }], mergesAtOnce: false };
+      const ending = (...events: Event[]) =>
+        told('usual', { start: 'pairs', events: [merging({ kind: 'first', of }), second, ...events] });
+      expect(await ending(REVERT)).toContain('apply #2 prod: exit 5');
+      expect(await ending(APPROVE, REVERT, APPROVE)).toContain('apply #2 prod: exit 5');
+      if (of !== 'rotation') expect(await ending(APPROVE, UNDO)).toContain('apply #2 prod: exit 5');
+      expect(await ending(APPROVE)).toContain('apply #2 prod: exit 0');
+    },
+  );
+
+  test.each([
+    ['by the next job', [merging(ORDERS), merging(LABEL), APPROVE, UNDO], 'apply #2 prod: exit 5'],
+    ['by a repeat', [merging(ORDERS), APPROVE, UNDO, REPEAT], 'apply #1 prod: exit 5'],
+  ])('a write that somebody has undone by hand is not made again %s', async (_, events, refusal) => {
+    expect(await told('usual', { events })).toContain(refusal);
   });
 
   test.each<Edit>([{ kind: 'module' }, { kind: 'pipeline' }, LABEL, { kind: 'remove', item: 'oncall' }])(

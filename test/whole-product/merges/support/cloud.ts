@@ -7,9 +7,20 @@ import { applySeed } from '../../../../src/emulator/google/world/seed.ts';
 import { World } from '../../../../src/emulator/google/world/world.ts';
 import type { HttpRequest } from '../../../../src/http/client.ts';
 import { BUCKET, ENDPOINT } from './files.ts';
-import { type Commit, declarationsOf, NAMES, PROJECT, type Resources, ROLE, type Stack } from './repository.ts';
+import {
+  type Commit,
+  declarationsOf,
+  HELPER_ROLE,
+  NAMES,
+  PAIRS,
+  PROJECT,
+  type Resources,
+  ROLE,
+  type Stack,
+} from './repository.ts';
 
-const SERVICES = ['pubsub', 'storage', 'cloudfunctions', 'cloudbuild', 'run'].map((name) => `${name}.googleapis.com`);
+const APIS = ['pubsub', 'storage', 'cloudfunctions', 'cloudbuild', 'run', 'iam', 'secretmanager', 'sqladmin'];
+const SERVICES = APIS.map((name) => `${name}.googleapis.com`);
 
 /** Linux flushes a file that was emptied and written again, which takes ten times as long. */
 export function overwrite(path: string, content: string | Buffer): void {
@@ -41,18 +52,20 @@ export function writerOf(request: HttpRequest, commits: readonly Commit[]): Stac
 interface Stored {
   readonly labels?: { readonly release: string };
   readonly filter?: string;
+  readonly title?: string;
   readonly data?: string;
 }
 
-function releaseIn({ labels, filter, data }: Stored): string {
-  return data === undefined ? String(filter?.split('"')[1] ?? labels?.release) : Buffer.from(data, 'base64').toString();
+function releaseIn({ labels, filter, title, data }: Stored): string {
+  if (data !== undefined) return Buffer.from(data, 'base64').toString();
+  return String(title ?? filter?.split('"')[1] ?? labels?.release);
 }
 
 export class Cloud {
   readonly log: string;
   readonly #world = new World({ knobs: {}, operationPolls: 0, forcedPageSize: undefined, clock: SYSTEM_CLOCK });
-  /** Google copies the archive at each deploy. The emulator does not. */
-  #deployed: string | undefined;
+  /** The releases that no read shows: of the archive that a deploy has copied, and of the newest passwords. */
+  #hidden: Resources = new Map();
 
   constructor(log: string) {
     this.log = log;
@@ -65,25 +78,33 @@ export class Cloud {
 
   /** The result goes back to the present state. */
   savepoint(): () => void {
-    const [rewind, rows, deployed] = [this.#world.savepoint(), readFileSync(this.log), this.#deployed];
+    const [rewind, rows] = [this.savepointOfResources(), readFileSync(this.log)];
     return () => {
       rewind();
       overwrite(this.log, rows);
-      this.#deployed = deployed;
+    };
+  }
+
+  /** The same, but the log stays. So it is as if somebody had undone the later writes by hand. */
+  savepointOfResources(): () => void {
+    const [rewind, hidden] = [this.#world.savepoint(), this.#hidden];
+    return () => {
+      rewind();
+      this.#hidden = hidden;
     };
   }
 
   get resources(): Resources {
     const { resources, policies } = this.#world.state;
-    const found = new Map<string, string>();
+    const found = new Map(this.#hidden);
     for (const [key, resource] of Object.entries(resources)) {
-      const [, name] = /\/(?:topics|subscriptions|o(?=\/.*\/content))\/([\w.-]+)(?:\/content)?$/.exec(key) ?? [];
+      const [, name] = /\/(?:topics|subscriptions|roles|o(?=\/.*\/content))\/([\w.-]+)(?:\/content)?$/.exec(key) ?? [];
       if (name !== undefined) found.set(name, releaseIn(resource as Stored));
     }
     for (const { bindings = [] } of Object.values(policies))
       for (const { role, members } of bindings)
-        if (role === ROLE) for (const member of members) found.set(member, ROLE);
-    return this.#deployed === undefined ? found : found.set(NAMES.function, this.#deployed);
+        if (role === ROLE || role === HELPER_ROLE) for (const member of members) found.set(member, role);
+    return found;
   }
 
   /** The release that the stack has published as an output. */
@@ -108,8 +129,17 @@ export class Cloud {
     const sent = { method, url: url.pathname + url.search, headers: { ...lowerCase, host: url.host } };
     const context = { world: this.#world, tokens: undefined, lroError: undefined, lroErrorAfter: undefined };
     const answer = dispatch(parseRequest(sent, bytesOf(request)), context);
-    if (answer.status === 200 && isWrite(request) && url.pathname.includes('/functions'))
-      this.#deployed = this.resources.get(NAMES.archive);
+    if (answer.status === 200 && isWrite(request))
+      this.#hidden = new Map([...this.#hidden, ...this.#hiddenBy(request)]);
     return answer;
+  }
+
+  #hiddenBy(request: HttpRequest): readonly [string, string][] {
+    const { pathname } = request.url;
+    if (pathname.includes('/functions')) return [[NAMES.function, this.resources.get(NAMES.archive) ?? '']];
+    if (!/:addVersion$|\/users$/.test(pathname)) return [];
+    const { payload, password } = JSON.parse(bytesOf(request).toString());
+    const [word, login] = PAIRS.rotation;
+    return [[payload ? word : login, (password ?? releaseIn(payload)).replace('made-up-', '')]];
   }
 }

@@ -1,6 +1,8 @@
 // The files of a commit.
 import {
   type Commit,
+  HELPER_ROLE,
+  halvesOf,
   ITEMS,
   type Item,
   type Layout,
@@ -9,6 +11,7 @@ import {
   memberOf,
   NAMES,
   needsOf,
+  PAIRS,
   PROJECT,
   REGION,
   ROLE,
@@ -27,14 +30,48 @@ const step = (name: string, action: string, input: string, keys = '') =>
   `  - { step: ${name}, ${keys}action: google.${action}, input: { ${input} } }`;
 const topic = (name: string, id: string, release: string, keys = '', fields = '') =>
   step(name, 'pubsub.topics.ensure', `name: "${id}", ${fields}labels: { release: "${release}" }`, keys);
-const grant = (name: string, resource: string, member: string) =>
-  step(name, 'iam.bindings.ensure', `resource: "${resource}", role: ${ROLE}, member: "${member}"`);
+const grant = (name: string, resource: string, member: string, role = ROLE) =>
+  step(name, 'iam.bindings.ensure', `resource: "${resource}", role: ${role}, member: "${member}"`);
 const upload = (name: string, id: string, file: string, keys = '') =>
   step(name, 'storage.buckets.objects.ensure', `bucket: ${BUCKET}, name: "${id}", file: ${file}`, keys);
 
 function stepOf(commit: Commit, item: Item): string {
   if (item !== 'oncall') return topic(item, item, releaseOf(commit, item));
   return grant(item, `projects/${PROJECT}`, memberOf(commit));
+}
+
+function stepsOfPairs(commit: Commit): readonly string[] {
+  const { word, login, successor, predecessor, role, grant: granted } = halvesOf(commit);
+  const { rotation, succession, narrowing } = PAIRS;
+  const database = `region: ${REGION}, databaseVersion: POSTGRES_16, settings: { edition: ENTERPRISE, tier: db-custom-1-3840 }`;
+  const permissions = ['pubsub.topics.get', ...(role === 'wide' ? ['pubsub.topics.setIamPolicy'] : [])];
+  const revision = (release: string) => `revision: ${release}, `;
+  return [
+    step('secret', 'secretmanager.secrets.ensure', `name: ${rotation[0]}, replication: { automatic: {} }`),
+    step(
+      'word',
+      'secretmanager.secrets.versions.ensure',
+      `secret: ${rotation[0]}, data: "{{ env.WORD }}"`,
+      revision(word),
+    ),
+    step('db', 'sqladmin.instances.ensure', `name: db, ${database}`),
+    step(
+      'login',
+      'sqladmin.instances.users.ensure',
+      `instance: db, name: ${rotation[1]}, password: "{{ env.LOGIN }}"`,
+      revision(login),
+    ),
+    ...(successor ? [topic('successor', succession[0], successor)] : []),
+    ...(predecessor ? [topic('predecessor', succession[1], predecessor)] : []),
+    step('role', 'iam.roles.ensure', `name: ${HELPER_ROLE}, title: ${role}, includedPermissions: [${permissions}]`),
+    ...(granted ? [grant('helper', `projects/${PROJECT}`, narrowing[1], granted)] : []),
+  ];
+}
+
+/** Each revision has its own password. */
+export function passwordsOf(commit: Commit) {
+  const { word, login } = halvesOf(commit);
+  return { WORD: `made-up-${word}`, LOGIN: `made-up-${login}` };
 }
 
 /** The steps and outputs that only some starts have. The names are written out, so that no edit changes an output. */
@@ -79,6 +116,7 @@ function partsOf(commit: Commit, stack: Stack) {
         ],
       },
     },
+    { has: 'has pairs', steps: { pay: stepsOfPairs(commit) } },
     { has: 'has vault', steps: { cart: [topic('vault', NAMES.vault, 'v0', 'protect: true, ')] } },
   ];
   const present = parts.filter(({ has }) => commit[has]);

@@ -1,4 +1,5 @@
 // Runs the real jobs of `infra ci`. The forge and the cloud answer inside the process, without a socket.
+import { execFileSync } from 'node:child_process';
 import fs, { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -9,7 +10,7 @@ import { closeAfterwards } from '../../../support/opened.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { Cloud, overwrite, writerOf } from './cloud.ts';
-import { ENDPOINT, filesOf, PIPELINE } from './files.ts';
+import { ENDPOINT, filesOf, PIPELINE, passwordsOf } from './files.ts';
 import { type Commit, type Layout, ONE_JOB, type Pipeline, STARTS, type Stack, type Start } from './repository.ts';
 
 const FORGE_URL = 'http://127.0.0.1:2';
@@ -71,6 +72,7 @@ export class Machines {
     INFRA_TOKEN: 'fake',
     INFRA_EVENTLOG: this.cloud.log,
     INFRA_PIPELINE: PIPELINE,
+    XDG_CONFIG_HOME: temporaryFolder(),
   };
   /** The text of each file in the checkouts, so that only a changed one is written again. */
   readonly #written = new Map<string, string>();
@@ -86,6 +88,11 @@ export class Machines {
     HttpClient.prototype.send = async (request) => this.#answer(request);
     closeAfterwards({ close: () => void Object.assign(HttpClient.prototype, { send: usual }) });
     askPathsAtOnce();
+    mkdirSync(join(this.#env.XDG_CONFIG_HOME, 'infra'));
+    overwrite(join(this.#env.XDG_CONFIG_HOME, 'infra/config.yaml'), 'expose_env: [WORD, LOGIN]\n');
+    // Only a plan whose files git tracks gets marks. Every commit has the same files.
+    this.#checkOut('.', {});
+    for (const words of ['init --quiet', 'add .']) execFileSync('git', words.split(' '), { cwd: this.#cwd });
     this.#empty = this.cloud.savepoint();
   }
 
@@ -106,7 +113,9 @@ export class Machines {
     for (const commit of STARTS[start]) {
       this.#checkOut('.', commit);
       const options = { cwd: this.#cwd, env: this.#env };
-      const { digest } = JSON.parse((await infraInside(['plan', '--all', '--format', 'json'], options)).stdout);
+      const plan = (await infraInside(['plan', '--all', '--format', 'json'], options)).stdout;
+      const { digest } = JSON.parse(plan);
+      if (!digest) throw new Error(plan);
       const { code, stdout, stderr } = await infraInside(['apply', '--all', '--confirm', digest], options);
       if (code !== EXIT.done && code !== EXIT.pending) throw new Error(stdout + stderr);
     }
@@ -182,6 +191,7 @@ export class Machines {
   }
 
   #checkOut(folder: string, commit: Commit): void {
+    if (folder === '.') Object.assign(this.#env, passwordsOf(commit));
     for (const [name, text] of filesOf(commit, this.#layout, this.#pipeline === 'changed-only')) {
       const path = join(this.#cwd, folder, name);
       if (this.#written.get(path) === text) continue;

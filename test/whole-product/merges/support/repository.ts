@@ -16,11 +16,21 @@ export const MODULE_USERS: readonly Stack[] = ['cart', 'pay'];
  */
 export type Part = 'feed' | 'archive' | 'page' | 'module' | 'pipeline';
 
+/** The changes of `pay` that have two halves. The second does harm without the first. */
+export const PAIRS = {
+  rotation: ['pay-word', 'pay-login'],
+  succession: ['pay-new', 'pay-old'],
+  narrowing: ['payHelper', 'user:pay-helper@acme.example'],
+} as const;
+export type Pair = keyof typeof PAIRS;
+export const HELPER_ROLE = `projects/${PROJECT}/roles/${PAIRS.narrowing[0]}`;
+
 type Key =
+  | `${'first' | 'second'} of ${Pair}`
   | `stack of ${Item}`
   | `release of ${Item | Stack | Part}`
   | `label of ${Stack}`
-  | `has ${'feed' | 'archive' | 'page' | 'mirror' | 'vault' | 'protection'}`
+  | `has ${'feed' | 'archive' | 'page' | 'mirror' | 'vault' | 'protection' | 'pairs'}`
   | `${Stack} needs ${Stack}`
   | `comment in ${string}`;
 /** A value stands for a line: two branches conflict if they give it different new values. */
@@ -53,6 +63,7 @@ export const STARTS = {
   // The first apply defers `pay`.
   doubt: [0, 1].map(() => ({ ...PLATFORM, 'has page': 'yes' })),
   'read step': [PLATFORM, { ...PLATFORM, 'has mirror': 'yes' }],
+  pairs: [{ ...TEAMS, 'has pairs': 'yes' }],
   'held prune': [{ ...WITH_FEED, 'has vault': 'yes' }, WITH_FEED],
 } satisfies Record<string, readonly Commit[]>;
 export type Start = keyof typeof STARTS;
@@ -65,6 +76,7 @@ export type Edit =
   | { readonly kind: 'output' | 'label'; readonly stack: Stack }
   | { readonly kind: 'need'; readonly stack: Stack; readonly needed: Stack }
   | { readonly kind: Part | 'protect' }
+  | { readonly kind: 'first' | 'second'; readonly of: Pair }
   | { readonly kind: 'revert'; readonly mergesAgo: number };
 
 /** `history` ends with the branch's base. `release` is a value that no commit has yet. */
@@ -82,6 +94,10 @@ export function edited(commit: Commit, edit: Edit, history: readonly Commit[], r
       return { ...commit, [`${edit.stack} needs ${edit.needed}`]: 'yes' };
     case 'label':
       return { ...commit, [`label of ${edit.stack}`]: release };
+    case 'first':
+      return { ...commit, [`first of ${edit.of}`]: release };
+    case 'second':
+      return { ...commit, [`second of ${edit.of}`]: commit[`first of ${edit.of}`] };
     case 'protect':
       return { ...commit, 'has protection': 'yes' };
     case 'feed':
@@ -148,6 +164,18 @@ export interface Declared {
   readonly follows?: Stack;
 }
 
+/** The values of the resources of `PAIRS`, in that order. Undefined for one that the commit lacks. */
+export function halvesOf(commit: Commit) {
+  return {
+    word: commit['first of rotation'] ?? 'v0',
+    login: commit['second of rotation'] ?? 'v0',
+    successor: commit['first of succession'],
+    predecessor: commit['second of succession'] ? undefined : 'v0',
+    role: commit['first of narrowing'] ? 'narrow' : 'wide',
+    grant: commit['second of narrowing'] && HELPER_ROLE,
+  };
+}
+
 export function declarationsOf(commit: Commit): readonly Declared[] {
   const all: Declared[] = [];
   const add = (stack: Stack | undefined, name: string, value: string | undefined, follows?: Stack) => {
@@ -177,6 +205,8 @@ export function declarationsOf(commit: Commit): readonly Declared[] {
     add('pay', NAMES.page, releaseOf(commit, 'page'));
   }
   if (commit['has mirror']) add('cart', NAMES.mirror, labelOf(commit, 'net'), 'net');
+  const halves = commit['has pairs'] ? Object.values(halvesOf(commit)) : [];
+  for (const [at, name] of Object.values(PAIRS).flat().entries()) add('pay', name, halves[at]);
   return all;
 }
 

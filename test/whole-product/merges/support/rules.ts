@@ -12,6 +12,7 @@ import {
   type Layout,
   NAMES,
   needsOf,
+  PAIRS,
   type Resources,
   ROLE,
   releaseOf,
@@ -37,6 +38,8 @@ export interface Review {
   readonly state: State;
   /** How many runs a trouble had stopped by then. */
   readonly stoppedRuns: number;
+  /** The resources that a job has written since, and that somebody has then put back by hand. */
+  readonly undone: Set<string>;
 }
 
 export interface Run {
@@ -67,6 +70,9 @@ function isReviewed({ review }: Run, name: string, change: string, resources: Re
   // The replacement takes the grant along.
   if (name === NAMES.feed || (name === NAMES.grant && change === 'delete'))
     if (isShown(NAMES.feed, 'replace', resources.get(NAMES.feed))) return true;
+  // Neither password is shown. A new version is an update of its step.
+  if (PAIRS.rotation.some((one) => one === name))
+    return review.steps.some(({ urn, change: shown }) => urn?.includes(name) && shown !== 'none');
   // A read that waits for the apply shows no value.
   return isShown(name, change, name === NAMES.mirror ? '' : resources.get(name));
 }
@@ -75,10 +81,27 @@ export function changeOf(name: string, before: Resources, after: Resources): str
   return before.has(name) ? (after.has(name) ? 'update' : 'delete') : 'create';
 }
 
+export const UNDONE = 'A job has repeated a write that somebody has undone.';
+export const HALF = 'A job has applied a part of a change without the rest.';
+
+/** Names a resource that the job's writes needed as its review had it, and that the job has left otherwise. */
+export function missingHalf(run: Run, after = run.after.resources): string | undefined {
+  const { review, before } = run;
+  const [reviewed, written] = [declaredBy(review.commit), differing(before.resources, after)];
+  const shown = differing(review.state.resources, reviewed).filter((name) =>
+    isReviewed(run, name, changeOf(name, review.state.resources, reviewed), reviewed),
+  );
+  const firsts = Object.values(PAIRS).flatMap(([first, second]) => (written.includes(second) ? first : []));
+  // The mirror's review shows no value.
+  const needed = [...firsts, ...(written.length > 0 ? shown : [])].filter((name) => name !== NAMES.mirror);
+  return needed.find((name) => after.get(name) !== reviewed.get(name));
+}
+
 /** The rule that a write has broken, or null. */
 export function brokenByWrite(run: Run, name: string, change: string): string | null {
   const { after, tip } = run;
   if (!isReviewed(run, name, change, after.resources)) return `No reviewed plan showed this ${change}.`;
+  if (run.review.undone.has(name)) return UNDONE;
   const isLostGrant = name === NAMES.grant && isReviewed(run, NAMES.feed, 'replace', after.resources);
   const isDeclared = change === 'delete' && !isLostGrant && declaredBy(tip).has(name);
   return isDeclared ? 'A job has deleted what the tip declares.' : null;
@@ -121,6 +144,10 @@ export function isHarmless(run: Run, history: readonly Commit[]): boolean {
   });
   const protectsAlike = !commit['has protection'] || before.hasProtection || tip['has protection'] !== undefined;
   const writes = differing(before.resources, wanted);
+  const ofJob = writes.filter((name) => own.some((stack) => stack === stackOf(name)));
+  const after = new Map([...before.resources].filter(([name]) => !ofJob.includes(name)));
+  for (const [name, value] of wanted) if (ofJob.includes(name)) after.set(name, value);
+  if (ofJob.some((name) => run.review.undone.has(name)) || missingHalf(run, after) !== undefined) return false;
   return writes.every(isHarmlessWrite) && own.every(isHarmlessOutput) && movesAlike && protectsAlike;
 }
 

@@ -14,6 +14,7 @@ import {
   merged,
   NAMES,
   needInCycle,
+  PAIRS,
   type Pipeline,
   STARTS,
   type Start,
@@ -22,18 +23,23 @@ import {
   brokenByWrite,
   changeOf,
   droppedChange,
+  HALF,
   isHarmless,
   isNeedless,
+  missingHalf,
   type Review,
   type Run,
   revertedWrite,
   stateOf,
+  UNDONE,
 } from './rules.ts';
 
 /** `pick` chooses among the pull requests or jobs that allow the event, and -1 is the newest. Without any, nothing happens. */
 export type Event =
   | { readonly kind: 'open'; readonly edits: readonly Edit[]; readonly mergesAtOnce: boolean }
   | { readonly kind: 'plan again' | 'merge'; readonly pick: number }
+  /** Somebody puts back by hand what the last run has written, if that run has passed. */
+  | { readonly kind: 'undo' }
   /** Either way the job never runs. A rejected job is red, and one whose approval expires is not. */
   | { readonly kind: 'reject' | 'expire'; readonly pick: number }
   | { readonly kind: 'approve' | 'repeat'; readonly pick: number; readonly trouble?: Trouble | undefined };
@@ -104,6 +110,8 @@ export class Sequence {
   readonly #open: Branch[] = [];
   readonly #jobs: Job[] = [];
   readonly #told: string[] = [];
+  readonly #reviews: Review[] = [];
+  #undo: (() => void) | undefined;
   #releases = 0;
   #mergesAndRuns = 0;
   #stoppedRuns = 0;
@@ -151,6 +159,7 @@ export class Sequence {
       const branch = await this.#openPull(head);
       return event.mergesAtOnce && this.#merge(branch);
     }
+    if (event.kind === 'undo') return this.#undo?.();
     const picked = <One>(all: readonly One[]) => all.at(event.pick % all.length);
     if (event.kind === 'reject' || event.kind === 'expire') return this.#drop(picked(this.#approvable), event.kind);
     if (event.kind !== 'approve' && event.kind !== 'repeat') {
@@ -184,12 +193,10 @@ export class Sequence {
     branch.isGreen = true;
     for (const environment of Object.keys(this.#layout)) {
       const { code, steps } = await this.#runPlan('pull_request', pull, environment, commit);
-      reviewed.set(environment, {
-        steps,
-        commit,
-        state: stateOf(this.#machines.cloud),
-        stoppedRuns: this.#stoppedRuns,
-      });
+      const state = stateOf(this.#machines.cloud);
+      const review = { steps, commit, state, stoppedRuns: this.#stoppedRuns, undone: new Set<string>() };
+      reviewed.set(environment, review);
+      this.#reviews.push(review);
       branch.isGreen &&= code === 0;
     }
   }
@@ -233,6 +240,7 @@ export class Sequence {
     const { branch, environment, state } = job;
     const { cloud } = this.#machines;
     const [before, tip, comments] = [stateOf(cloud), this.#tip, structuredClone(branch.pull.comments)];
+    const rewind = cloud.savepointOfResources();
     const { code, output, atTrouble } = await this.#machines.run({ ...job, tip, trouble });
     const met = atTrouble && trouble?.kind;
     this.#tell(`apply #${branch.pull.number} ${environment}`, code, output);
@@ -249,6 +257,9 @@ export class Sequence {
     if (review === undefined) this.#fail('A job has no plan.');
     const run: Run = { ...job, layout: this.#layout, tip, review, before, after: stateOf(cloud) };
     this.#judge(run, code === 0);
+    const half = isStopped ? undefined : missingHalf(run);
+    if (half !== undefined) this.#break(HALF, half);
+    this.#undo = code === 0 && !met ? this.#undoing(run, rewind) : undefined;
     if (state === 'waiting' && output.includes('DIGEST_STALE')) this.#countRefusal(run, output);
     this.#count(state === 'waiting' ? `an apply job ${code === 0 ? 'passes' : 'fails'}` : 'a job is repeated');
     if (met) this.#count(`a job meets a ${met}`);
@@ -262,6 +273,19 @@ export class Sequence {
     atTrouble?.();
     await this.#queue();
     atEnd();
+  }
+
+  #undoing({ before, after }: Run, rewind: () => void): () => void {
+    const [names, earlier] = [differing(before.resources, after.resources), [...this.#reviews]];
+    return () => {
+      // Nobody can take a secret's version back, and a resource that is made again by hand is no stack's.
+      const isForGood = (name: string) => PAIRS.rotation.some((one) => one === name) || !after.resources.has(name);
+      if (names.length === 0 || names.some(isForGood)) return;
+      rewind();
+      for (const { undone } of earlier) for (const name of names) undone.add(name);
+      this.#told.push(`undo ${names.join(', ')} by hand`);
+      this.#count('a write is undone by hand');
+    };
   }
 
   #judge(run: Run, hasPassed: boolean): void {
@@ -404,7 +428,7 @@ export class Sequence {
   }
 
   #break(rule: string, about = ''): void {
-    const isExpected = this.#pipeline === 'unguarded' && Object.values<string>(GUARDED).includes(rule);
+    const isExpected = this.#pipeline === 'unguarded' && [...Object.values(GUARDED), UNDONE].includes(rule);
     if (!isExpected) this.#fail(`${rule} ${about}`);
     this.#told.push(`  broken: ${rule} ${about}`);
     this.#count(rule);

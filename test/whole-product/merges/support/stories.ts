@@ -1,6 +1,16 @@
 // Draws pull requests, and the order of their plans, merges and jobs.
 import * as fc from 'fast-check';
-import { type Edit, ITEMS, ONE_JOB, type Part, STACKS, type Stack, type Start, TWO_JOBS } from './repository.ts';
+import {
+  type Edit,
+  ITEMS,
+  ONE_JOB,
+  type Pair,
+  type Part,
+  STACKS,
+  type Stack,
+  type Start,
+  TWO_JOBS,
+} from './repository.ts';
 import type { Event, Story } from './sequence.ts';
 
 const [item, stack, pick] = [fc.constantFrom(...ITEMS), fc.constantFrom(...STACKS), fc.nat(5)];
@@ -91,6 +101,7 @@ const undoing: fc.Arbitrary<Event> = fc.record({
   edits: fc.tuple(revert),
   mergesAtOnce: fc.constant(true),
 });
+const byHand = fc.constant<Event>({ kind: 'undo' });
 const dropping = fc.record({ kind: kind('reject', 'expire'), pick: fc.constantFrom(-1, -1, 0, 1) });
 /** A merge waits for its approval while the next one undoes it, or edits something else. */
 function overtaken(edit: fc.Arbitrary<Edit>): Turn {
@@ -103,18 +114,42 @@ function overtaken(edit: fc.Arbitrary<Edit>): Turn {
 const shortStoryOf = (start: Start, turn: Turn) =>
   storyOf(start, turn).map((one) => ({ ...one, events: one.events.slice(0, 8) }));
 
+const merging = (...edits: Edit[]): Event => ({ kind: 'open', edits, mergesAtOnce: true });
+const sometimes = (event: Event) => fc.constantFrom<readonly Event[]>([], [event]);
+const APPROVE: Event = { kind: 'approve', pick: 0 };
+
+/** The second half is reviewed beside the first. Before it is merged, the first may be applied, reverted or undone. */
+const inHalves: Turn = fc
+  .record({
+    of: kind<Pair>('rotation', 'succession', 'narrowing'),
+    early: fc.constantFrom([], [], [APPROVE]),
+    approval: sometimes(APPROVE),
+    undoing: fc.constantFrom<readonly Event[]>([], [merging({ kind: 'revert', mergesAgo: 0 })], [{ kind: 'undo' }]),
+    later: fc.array(ordinary, { maxLength: 2 }),
+  })
+  .map(({ of, early, approval, undoing: undone, later }) => [
+    merging({ kind: 'first', of }),
+    ...early,
+    { kind: 'open', edits: [{ kind: 'second', of }], mergesAtOnce: false },
+    ...approval,
+    ...undone,
+    { kind: 'merge', pick: -1 },
+    ...later,
+  ]);
+
 const ofUsual = fc.record({
   story: fc.oneof(
     { arbitrary: story, weight: 5 },
     { arbitrary: shortStoryOf('teams', overtaken(ofAnySort)), weight: 2 },
     { arbitrary: shortStoryOf('read step', overtaken(fc.oneof(ofSteps, ofPlatform('protect', 'module')))), weight: 2 },
     { arbitrary: storyOf('read step', turnWithTrouble(ofPlatform('module'), LABEL, ['cart'])), weight: 1 },
+    { arbitrary: shortStoryOf('pairs', inHalves), weight: 2 },
   ),
   forge: kind('github', 'gitlab'),
-  insertions: fc.array(fc.tuple(fc.nat(20), fc.oneof(undoing, dropping)), { maxLength: 2 }),
+  insertions: fc.array(fc.tuple(fc.nat(20), fc.oneof(undoing, undoing, dropping, dropping, byHand)), { maxLength: 2 }),
 });
 
-/** Such stories on either forge, with further reverts, and with approvals that never come. */
+/** Such stories on either forge, with further reverts, also by hand, and with approvals that never come. */
 export async function drawUsualStories(count: number): Promise<readonly Story[]> {
   const cases = await fc.sample(fc.noBias(ofUsual), { numRuns: count });
   return cases.map(({ story: drawn, forge, insertions }) => {
