@@ -1,7 +1,6 @@
 // The stacks that a pull request changes, as the jobs of `infra ci` hold them. Paths start at the job's folder.
 
 import { closureOf } from '../graph.ts';
-import type { JsonObject } from '../values/value.ts';
 import type { PlannedBy, Progress } from './stale-digest.ts';
 
 /** How a stack differs between two checkouts. For its entry and the other settings, `path` is infra.yaml. */
@@ -54,28 +53,15 @@ export interface ComparedStack extends StackFiles {
   readonly isCoveredLater: boolean;
 }
 
-export interface TipStack extends StackFiles {
-  /** A later merge has added or changed it, a stack that it needs, or the pipeline. */
-  readonly isChanged: boolean;
-  /** The outputs that need no cloud. */
-  readonly outputs: JsonObject;
-}
-
 /** The checkout of `--latest`. */
 export interface Tip {
-  /** Absolute. */
-  readonly folder: string;
   /** The path of infra.yaml in each checkout. */
   readonly configPath: string;
-  readonly stacks: readonly TipStack[];
+  readonly stacks: readonly StackFiles[];
 }
 
 /** Why an apply job's live plan of `stack` must not run, now that the tip has later merges. */
-export type TipConflict = {
-  readonly stack: string;
-  /** The later merge's file. */
-  readonly path?: string | undefined;
-} & (
+export type TipConflict = { readonly stack: string } & (
   | { readonly kind: 'declared'; readonly by: string }
   | { readonly kind: 'gained_reader'; readonly gained: readonly string[] }
   | { readonly kind: 'file' | 'pipeline' | 'no_pipeline'; readonly path: string }
@@ -86,6 +72,11 @@ export type TipConflict = {
   | { readonly kind: 'edited'; readonly names: readonly string[] }
   | { readonly kind: 'unloaded' }
 );
+
+/** The stacks that a new pull request must select to end the conflict. */
+export function stacksInConflict(conflict: TipConflict): readonly string[] {
+  return 'by' in conflict ? [conflict.stack, conflict.by] : [conflict.stack];
+}
 
 /** The signs of why an apply job's live plan is not the reviewed one. */
 export interface Mismatch {

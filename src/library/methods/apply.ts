@@ -53,12 +53,10 @@ export async function apply(given: Call): Promise<ApplyResult> {
   });
 }
 
-/** Only `infra ci apply` has a selection or `--latest`. */
+/** Only `infra ci apply` has `--latest`. */
 async function objectionsOfJob(run: PlaybookRun) {
-  const { selection, flags } = run;
-  if (selection !== undefined) return (await import('./ci/late-job.ts')).objectionsOfTip(run, selection);
-  if (flags.latest === null) return undefined;
-  return (await import('./ci/outdated-steps.ts')).objectionsOfLatest(run, flags.latest);
+  const { latest } = run.flags;
+  return latest === null ? undefined : (await import('./ci/late-job.ts')).objectionsOfLatest(run, latest);
 }
 
 /** The playbook is not loaded yet, so nothing tells whether a value of `--set` is secret. */

@@ -5,9 +5,8 @@ import type {
   SelectionReason,
   StackDifference,
   StackSelection,
-  TipStack,
 } from '../../core/documents/stack-selection.ts';
-import { display, isKnown, jsonEquals } from '../../core/values/value.ts';
+import { jsonEquals } from '../../core/values/value.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import { hasSeveralStacks } from '../flags.ts';
@@ -60,7 +59,8 @@ export async function selectChanged(given: Call, request: SelectionRequest): Pro
   // No plan reads the policies of an unselected stack. A broken one would fail its next pull request instead of this one.
   const unselected = stacks.flatMap(({ name, isOfJob, reason }) => (isOfJob && reason === null ? name : []));
   await openPolicies(call, { ...config, rules: config.project }, unselected);
-  const atTip = tip && tipFolder !== null ? { folder: tipFolder, configPath, stacks: tipStacks(tip, stacks) } : null;
+  const filesIn = (checkout: Checkout) => [...checkout.stacks].map(([name, one]) => filesOf(name, one, checkout));
+  const atTip = tip && tipFolder !== null ? { configPath, stacks: filesIn(tip) } : null;
   return { stacks, removed: removedStacks(base, stacks), tip: atTip };
 }
 
@@ -147,17 +147,6 @@ function mergedSince(stack: string, { base, tip, configPath }: Checkouts): Stack
 function filesOf(name: string, { environment, files, sources, readers }: StackReading, { stacks }: Checkout) {
   const opened = [...files].flatMap(([path, state]) => (state === ONLY_LISTED ? [] : path));
   return { name, environment, files: opened, sources, neededBy: readers.filter((reader) => stacks.has(reader)) };
-}
-
-function tipStacks(tip: Checkout, compared: readonly ComparedStack[]): readonly TipStack[] {
-  const unchanged = new Set(compared.flatMap(({ name, changedLater }) => (changedLater ? [] : name)));
-  return [...tip.stacks].map(([name, reading]) => {
-    const known = reading.outputs.filter(
-      ({ value, isSecret, needsSkipped }) => isKnown(value) && !isSecret && !needsSkipped,
-    );
-    const outputs = Object.fromEntries(known.map((output) => [output.name, display(output.value)]));
-    return { ...filesOf(name, reading, tip), isChanged: !unchanged.has(name), outputs };
-  });
 }
 
 /** A stack whose environment is gone, or that had none, may have no job left. So every job names it. */

@@ -7,6 +7,7 @@ import {
   filesSelecting,
   isYamlFile,
   selectedForJob,
+  stacksInConflict,
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
 import { closureOf } from '../../../core/graph.ts';
@@ -202,9 +203,7 @@ async function afterStale(job: Job, { diagnostics }: JobEnd, around: Surrounding
   const names = coveredLater(job, unapplied, conflicts);
   const covered = unapplied.filter(({ name }) => names.has(name));
   const left = namesOf(unapplied).filter((name) => !names.has(name));
-  const involved = conflicts.flatMap((one) =>
-    one.kind === 'file' ? [] : one.kind === 'declared' ? [one.stack, one.by] : one.stack,
-  );
+  const involved = conflicts.filter(({ kind }) => kind !== 'file').flatMap(stacksInConflict);
   if (involved.length > 0 || !covered.some(({ isOfJob }) => isOfJob)) {
     const stacks = involved.length > 0 ? [...involved, ...left] : namesOf(unapplied);
     const isBroken = unapplied.some(({ atTip }) => atTip?.kind === 'tip_fails');

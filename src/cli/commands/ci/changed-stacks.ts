@@ -66,8 +66,8 @@ export function runSelected(job: Job, verb: 'plan' | 'apply', flags: Partial<Fla
   return showResult(job, { ...textOnly(markdown), code: EXIT.done, digest: EMPTY_DIGEST });
 }
 
-/** The apply job's checks, before it signs in. Throws DiagnosticError (DIGEST_STALE). */
-export function requireAppliable({ selection }: Job, digest: string): void {
+/** A job without stacks makes no plan whose digest could differ. Throws DiagnosticError (DIGEST_STALE). */
+export function requireSameSelection({ selection }: Job, digest: string): void {
   if (selection === undefined) return;
   const selected = selectedForJob(selection);
   if ((selected.length === 0) !== (digest === EMPTY_DIGEST)) {
@@ -77,21 +77,6 @@ export function requireAppliable({ selection }: Job, digest: string): void {
         : `The reviewed plan has no stack, but this job finds that the merge changes ${count(selected.length, 'stack')}.`;
     const hint = 'check that each job has the right base in --changed-from, and open a new pull request';
     throw failure('DIGEST_STALE', `${detail} Nothing was applied.`, hint);
-  }
-  for (const { name, atTip } of selected) {
-    if (atTip === null) continue;
-    if (atTip.kind === 'tip_fails') {
-      const detail = `The stack ${name} does not load in the checkout of --latest, so a later merge may have reverted this one.`;
-      throw failure(
-        'DIGEST_STALE',
-        `${detail} Nothing was applied.`,
-        'build its files in that checkout too, or fix the stack in a new pull request',
-      );
-    }
-    const detail = `A later merge has changed ${atTip.path} for the stack ${name}, so this job is out of date. Nothing was applied.`;
-    const left = selected.flatMap((one) => (one.isCoveredLater ? [] : one.name));
-    const hint = `leave ${name} to the job of that merge${left.length === 0 ? '' : `, and open a new pull request for ${left.join(', ')}`}`;
-    throw failure('DIGEST_STALE', detail, hint);
   }
 }
 

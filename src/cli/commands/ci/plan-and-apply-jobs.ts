@@ -8,7 +8,7 @@ import { openEditNames } from '../../../views/model/plan/open-edits.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { exitOfApply, exitOfSteps } from '../../exit-codes.ts';
 import { endOfError, endOfReport, type JobEnd, tellOutcome, waitingStacks } from './apply-outcome.ts';
-import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
+import { requireSameSelection, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
 import { successOfJob } from './earlier-runs.ts';
 import { clockOf, confirming, type Job } from './job-flags.ts';
@@ -84,7 +84,7 @@ export async function apply(given: Job): Promise<ExitCode> {
 const ALREADY_APPLIED = 'The plan is no longer the reviewed one, but nothing is left to do. So the job passes.';
 
 async function applyReviewed(job: Job, digest: string): Promise<JobEnd> {
-  requireAppliable(job, digest);
+  requireSameSelection(job, digest);
   // Only the tip shows that the files are still current. A digest of `--confirm` means that plan and no other.
   const mayBeApplied = job.selection?.tip != null && job.flags.confirm === null;
   const onAlreadyApplied = mayBeApplied ? () => job.runner.say(ALREADY_APPLIED) : undefined;

@@ -5,6 +5,7 @@ import {
   type ComparedStack,
   type Mismatch,
   type StackDifference,
+  type StackSelection,
   selectedForJob,
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
@@ -45,7 +46,7 @@ export async function whyStale(
     return [[...stale.slice(0, MOST_DETAILS).map((one) => plain(detailText(one))), ...later].join(' ')];
   const causes = [
     ...later,
-    ...conflicts.slice(0, MOST_DETAILS).map(conflictText),
+    ...conflicts.slice(0, MOST_DETAILS).map((conflict) => conflictText(conflict, job.selection)),
     ...(unloaded.length === 0 ? [] : [unloadedText(unloaded)]),
   ];
   return [`${causes.join(' ')} So this job is out of date, and wrote nothing.`];
@@ -75,7 +76,7 @@ function editWords({ kind, path }: StackDifference): string {
   }
 }
 
-function conflictText(conflict: TipConflict): string {
+function conflictText(conflict: TipConflict, selection: StackSelection | undefined): string {
   const stack = conflict.stack === UNSCOPED ? 'the playbook' : code(conflict.stack);
   switch (conflict.kind) {
     case 'file':
@@ -95,13 +96,16 @@ function conflictText(conflict: TipConflict): string {
     case 'declared':
       if (conflict.by === conflict.stack)
         return `The plan of ${stack} removes a resource or a grant that a later merge has declared again.`;
-      return `The plan of ${stack} removes a resource or a grant that a later merge${editOf(conflict)} may have moved to ${code(conflict.by)}.`;
+      return `The plan of ${stack} removes a resource or a grant that a later merge${editOf(selection, conflict.by)} may have moved to ${code(conflict.by)}.`;
     case 'gained_reader':
-      return `The plan changes the outputs of ${stack}, and a later merge${editOf(conflict)} has added to its readers: ${codeList(conflict.gained)}. This job would leave those with the old values.`;
+      return `The plan changes the outputs of ${stack}, and a later merge${editOf(selection)} has added to its readers: ${codeList(conflict.gained)}. This job would leave those with the old values.`;
   }
 }
 
-function editOf({ path }: TipConflict): string {
+/** Names the later merge's file. Only infra.yaml gives the tip a new stack, or a new reader. */
+function editOf(selection: StackSelection | undefined, stack?: string): string {
+  const compared = selection?.stacks.find(({ name }) => name === stack);
+  const path = compared ? compared.changedLater?.path : selection?.tip?.configPath;
   return path === undefined ? '' : ` of ${code(path)}`;
 }
 

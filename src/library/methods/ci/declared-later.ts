@@ -1,6 +1,5 @@
-// Under `--latest` alone: finds the removals of a live plan that a later merge has declared or uses, in any stack.
-import { type Hint, mention, sentence } from '../../../core/command-hints.ts';
-import type { TipConflict } from '../../../core/documents/stack-selection.ts';
+// Finds the removals of a live plan that a later merge has declared or uses, in any stack.
+import { mention, sentence } from '../../../core/command-hints.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { stackName } from '../../../core/log/fold.ts';
 import { uncheckedIn } from '../../../core/steps/needed-outputs.ts';
@@ -20,37 +19,24 @@ import {
   claimsEndedBy,
   grantsEndedBy,
   isDelete,
-  type LatePlan,
+  type LateJob,
   nameUnlogged,
+  type Objection,
   removalsOf,
   withComingOutputs,
 } from './late-plan.ts';
 import type { OfflineCheckout, OfflineStep } from './offline-steps.ts';
 import { Recording } from './read-checkout.ts';
 
-export interface ComparedJob extends LatePlan {
-  readonly own: OfflineCheckout;
-  readonly tip: OfflineCheckout;
-  /** The steps that write or record. */
-  readonly pending: readonly StepRun[];
-  /** The stacks of those steps and of the changed outputs. */
-  readonly written: readonly string[];
-}
-
-interface Finding {
-  readonly conflict: TipConflict;
-  readonly why: Hint;
-}
-
 /** The plan has weighed what the job's own checkout declares, so only what the tip adds to that counts. */
-export async function declaredLater(job: ComparedJob): Promise<readonly Finding[]> {
+export async function declaredLater(job: LateJob): Promise<readonly Objection[]> {
   const removals = removalsOf(job.planned);
   if (removals.length === 0) return [];
   const [own, tip] = [await stacksIn(job, job.own), await stacksIn(job, job.tip)];
   const [ownDeclarers, tipDeclarers] = [declarersAmong(job, own), declarersAmong(job, tip)];
   const wasUnknown = (name: string) => own.some((one) => one.name === name && isPartlyUnknown(one));
   const unknown = tip.find((one) => isPartlyUnknown(one) && !wasUnknown(one.name))?.name;
-  const found = new Map<string, Finding>();
+  const found = new Map<string, Objection>();
   for (const run of removals) {
     const weighed = await ownDeclarers(run);
     const [, declarer] = [...(await tipDeclarers(run))].find(([key]) => !weighed.has(key)) ?? [];
@@ -66,7 +52,7 @@ export async function declaredLater(job: ComparedJob): Promise<readonly Finding[
 }
 
 /** The prunes whose resources a step of the tip names, and that step of the job's own checkout does not. */
-export async function usedLater({ planning, pending, written, own, tip }: ComparedJob): Promise<readonly Finding[]> {
+export async function usedLater({ planning, pending, written, own, tip }: LateJob): Promise<readonly Objection[]> {
   const prunes = pending.filter((run) => run.item.isPruned && sendsDelete(run));
   if (prunes.length === 0) return [];
   const removals = new PlannedRemovals(planning, prunes);
@@ -94,7 +80,7 @@ function isPartlyUnknown({ errors, playbooks }: ListedStack): boolean {
 }
 
 /** The written stacks as the job loads them, and the others of infra.yaml as a prune does. */
-async function stacksIn({ run, written, planning, planned }: ComparedJob, checkout: OfflineCheckout) {
+async function stacksIn({ run, written, planning, planned }: LateJob, checkout: OfflineCheckout) {
   const request = await checkout.open();
   const { call, config } = request;
   const query = {
@@ -122,7 +108,7 @@ async function stacksIn({ run, written, planning, planned }: ComparedJob, checko
 }
 
 /** The result has the stack of each step that declares what a step removes, under a key that any edit of it changes. */
-function declarersAmong(job: ComparedJob, stacks: readonly ListedStack[]) {
+function declarersAmong(job: LateJob, stacks: readonly ListedStack[]) {
   const { planning } = job;
   const matching = listedMatches({ ...planning, target: planning.prepared.target }, stacks);
   const access = lazily(() => accessAmong(job, stacks));

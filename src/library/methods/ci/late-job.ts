@@ -1,143 +1,199 @@
-// Under `--changed-from`, an apply job may be approved after later merges. These checks need its live plan, and send no request.
-import { mention, sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
-import {
-  filesSelecting,
-  type StackSelection,
-  selectedForJob,
-  type Tip,
-} from '../../../core/documents/stack-selection.ts';
-import { stackName } from '../../../core/log/fold.ts';
-import { lazily } from '../../../core/values/value.ts';
-import { declaredByListedStacks } from '../../../plan/declared/in-other-stacks.ts';
-import type { ListedStack } from '../../../plan/engine-ports.ts';
-import type { StepRun } from '../../../plan/step-run.ts';
+// Judges whether later merges have outdated an apply job's live plan, with and without `--changed-from`. The tip must
+// declare the same for all that the plan would write, and for all that those writes use. Nothing here sends a request.
+import { dirname, resolve } from 'node:path';
+import { sentence } from '../../../core/command-hints.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { hasWork, isPending } from '../../../core/documents/plan.ts';
+import { filesSelecting, selectedForJob, stacksInConflict } from '../../../core/documents/stack-selection.ts';
+import { UNSCOPED } from '../../../core/log/facts.ts';
+import { jsonEquals, mapAt, objectOf, orNull } from '../../../core/values/value.ts';
+import { askGit, repositoryOf } from '../../../eventlog/file/git.ts';
+import { stacksNeeding } from '../../../playbook/config/stacks.ts';
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
-import { readRecorder } from '../../../playbook/files/read-recorder.ts';
+import { readTextFile } from '../../../playbook/files/playbook-files.ts';
 import type { CheckedApply } from '../../../verbs/apply.ts';
-import { SILENT_LISTENER } from '../../caller.ts';
-import { loadListedStacks } from '../../playbooks/other-playbooks.ts';
 import type { PlaybookRun } from '../../run/playbook-run.ts';
-import { readConfiguration } from '../../workspace/configuration.ts';
-import {
-  accessAmong,
-  claimsEndedBy,
-  grantsEndedBy,
-  isDelete,
-  type LatePlan,
-  lateRefusal,
-  nameUnlogged,
-  removalsOf,
-  withComingOutputs,
-  withOutputs,
-} from './late-plan.ts';
-import { type CheckoutRequest, callIn, firstDifference, Recording, readStack } from './read-checkout.ts';
+import { readConfiguration, settingsOfStack } from '../../workspace/configuration.ts';
+import { pipelineFileOf } from '../../workspace/pipeline-file.ts';
+import { declaredLater, usedLater } from './declared-later.ts';
+import { type LateJob, type Objection, ofStack, stackOfRun, unloaded, withComingOutputs } from './late-plan.ts';
+import { OfflineCheckout } from './offline-steps.ts';
+import { changedRemovals, changedSteps } from './outdated-steps.ts';
+import { firstDifference, nullIfExpected, otherCheckout, readStack } from './read-checkout.ts';
 
-interface LateJob extends LatePlan {
-  readonly selection: StackSelection;
-  readonly tip: Tip;
-}
+/** The first check that objects decides. */
+const CHECKS: readonly ((job: LateJob) => Promise<readonly Objection[]>)[] = [
+  changedSelection,
+  changedPipeline,
+  unloadedStacks,
+  leftEnvironments,
+  changedPackages,
+  changedSteps,
+  gainedReaders,
+  changedRemovals,
+  declaredLater,
+  usedLater,
+];
 
-export function objectionsOfTip(run: PlaybookRun, selection: StackSelection): CheckedApply['objections'] {
-  const { tip } = selection;
-  if (tip === null) return undefined;
+const NEWEST_JOB =
+  "The newest merge's job applies the whole environment. If there is no such job, or it fails, open a new pull request.";
+const GIT_LIMIT_MS = 10_000;
+
+/** Throws DiagnosticError for a wrong folder. */
+export async function objectionsOfLatest(run: PlaybookRun, latest: string): Promise<CheckedApply['objections']> {
+  const jobFolder = realPathOf(run.host.cwd);
+  const tipFolder = otherCheckout(jobFolder, '.', '--latest', latest);
+  if (await areAtOneCommit(jobFolder, tipFolder)) return undefined;
   return async (planning, planned) => {
-    const job = { run, selection, tip, planning, planned };
-    return [...(await changedFiles(job)), ...(await declaredAtTip(job)), ...gainedReaders(job)];
+    const { plan, outputs } = planned;
+    if (!hasWork(plan) && plan.summary.blocked === 0) return [];
+    const live = { run, stackRows: withComingOutputs(planning, planned), outputs };
+    const own = new OfflineCheckout(live, jobFolder, null);
+    const tip = new OfflineCheckout(live, tipFolder, own);
+    const pending = plan.steps.flatMap((step) => (isPending(step) && planned.steps.get(step.address)) || []);
+    const stacks = [...pending.map((one) => stackOfRun(own, one)), ...(outputs ?? []).map(({ stack }) => stack)];
+    const written = [...new Set(stacks.map((stack) => own.soleStack ?? stack))];
+    const job = { run, planning, planned, own, tip, pending, written };
+    for (const check of CHECKS) {
+      const found = await check(job);
+      if (found.length > 0) return found.map((objection) => refusal(run, objection));
+    }
+    return [];
   };
 }
 
-function touching({ selection }: LateJob, stacks: readonly string[]): string {
-  return `open a new pull request that touches ${filesSelecting(selection, stacks).join(', ')}`;
+/** Under `--changed-from`, no later job applies a stack that its merge has left alone. */
+function refusal({ selection }: PlaybookRun, { conflict, why, lead = '', remedy }: Objection): Diagnostic {
+  const files = selection && conflict && filesSelecting(selection, stacksInConflict(conflict));
+  const hint = lead + (remedy ?? (files ? `Open a new pull request that touches ${files.join(', ')}.` : NEWEST_JOB));
+  return diagnostic('DIGEST_STALE', sentence`${why} Nothing was applied.`, {
+    hint,
+    ...(conflict && { tipConflict: conflict }),
+  });
 }
 
-async function checkoutAt({ run, tip }: LateJob, folder: string): Promise<CheckoutRequest> {
-  const call = { ...callIn(run, folder, tip.configPath), listener: SILENT_LISTENER };
-  return { call, config: await readConfiguration(call), jobFolder: realPathOf(run.host.cwd) };
+/** A folder without a repository of its own would get the commit of the one around it. */
+async function areAtOneCommit(jobFolder: string, tipFolder: string): Promise<boolean> {
+  const [ownRoot, tipRoot] = [repositoryOf(jobFolder), repositoryOf(tipFolder)];
+  if (ownRoot === null || tipRoot === null) return false;
+  if (tipRoot === ownRoot || tipRoot === repositoryOf(dirname(ownRoot))) return false;
+  const headOf = (root: string) => askGit(root, ['rev-parse', '--verify', 'HEAD'], AbortSignal.timeout(GIT_LIMIT_MS));
+  const [own, tip] = await Promise.all([headOf(ownRoot), headOf(tipRoot)]);
+  return own.isWhole && tip.isWhole && own.output === tip.output;
 }
 
-/** With the outputs that the live plan has, a stack reads the files that the selection could not know. */
-async function changedFiles(job: LateJob): Promise<readonly Diagnostic[]> {
-  const { run, selection, tip, planning, planned } = job;
-  const unknown = selectedForJob(selection).filter(({ hasUnknownFiles }) => hasUnknownFiles);
-  if (unknown.length === 0) return [];
-  const stackRows = withComingOutputs(planning, planned);
-  const [own, latest] = [await checkoutAt(job, realPathOf(run.host.cwd)), await checkoutAt(job, tip.folder)];
-  const found: Diagnostic[] = [];
-  for (const { name: stack } of unknown) {
-    const filesIn = async (checkout: CheckoutRequest) => (await readStack({ ...checkout, stackRows }, stack)).files;
-    const { path } = firstDifference(await filesIn(own), await filesIn(latest), true) ?? {};
+/** Under `--changed-from`, any later edit of a selected stack counts: the job of that merge applies the stack. */
+async function changedSelection(job: LateJob): Promise<readonly Objection[]> {
+  const selected = job.run.selection ? selectedForJob(job.run.selection) : [];
+  const changed = (stack: string, path: string) =>
+    `A later merge has changed ${path} for the stack ${stack}, so this job is out of date.`;
+  for (const { name, atTip } of selected) {
+    if (atTip === null) continue;
+    if (atTip.kind === 'tip_fails') {
+      const why = `The stack ${name} does not load in the checkout of --latest, so a later merge may have reverted this one.`;
+      return [{ why, remedy: 'build its files in that checkout too, or fix the stack in a new pull request' }];
+    }
+    const left = selected.flatMap((one) => (one.isCoveredLater ? [] : one.name));
+    const forLeft = left.length === 0 ? '' : `, and open a new pull request for ${left.join(', ')}`;
+    return [{ why: changed(name, atTip.path), remedy: `leave ${name} to the job of that merge${forLeft}` }];
+  }
+  // With the outputs that the live plan has, a stack reads the files that the selection could not know.
+  const stackRows = withComingOutputs(job.planning, job.planned);
+  const found: Objection[] = [];
+  for (const { name: stack } of selected.filter(({ hasUnknownFiles }) => hasUnknownFiles)) {
+    const filesIn = async ({ open }: OfflineCheckout) =>
+      (await readStack({ ...(await open()), stackRows }, stack)).files;
+    const { path } = firstDifference(await filesIn(job.own), await filesIn(job.tip), true) ?? {};
     if (path === undefined) continue;
-    const why = `A later merge has changed ${path} for the stack ${stack}, so this job is out of date.`;
-    found.push(
-      lateRefusal({ kind: 'file', stack, path }, why, `leave ${stack} to the job of the merge that changed ${path}`),
-    );
+    const remedy = `leave ${stack} to the job of the merge that changed ${path}`;
+    found.push({ conflict: { kind: 'file', stack, path }, why: changed(stack, path), remedy });
   }
   return found;
 }
 
-/** The new reader's plan has the published values, and no job would bring it the new ones. */
-function gainedReaders(job: LateJob): readonly Diagnostic[] {
-  const { selection, tip, planned } = job;
-  return selectedForJob(selection).flatMap(({ name: stack, neededBy }) => {
-    if (!planned.outputs?.some((change) => change.stack === stack)) return [];
-    const readers = tip.stacks.find(({ name }) => name === stack)?.neededBy ?? [];
-    const gained = readers.filter((reader) => !neededBy.includes(reader));
-    if (gained.length === 0) return [];
-    const why = `This job would change the outputs of the stack ${stack}, which a later merge has added to the needs of ${shortList(gained)}.`;
-    return lateRefusal({ kind: 'gained_reader', stack, gained, path: tip.configPath }, why, touching(job, [stack]));
+/** The file's text in the job's checkout, and at the tip. Null where it is missing. */
+function textsOf({ own, tip }: LateJob, path: string) {
+  const textIn = ({ folder }: OfflineCheckout) =>
+    readTextFile(resolve(folder, path)).then(({ text }) => text, nullIfExpected);
+  return Promise.all([textIn(own), textIn(tip)]);
+}
+
+/** The tip is loaded with this job's words, and a later merge may have changed just those. */
+async function changedPipeline(job: LateJob): Promise<readonly Objection[]> {
+  const { playbooks, hasStackPlaybooks, flags, host } = job.run;
+  const hasWords = (playbooks.length > 0 && !hasStackPlaybooks) || flags.sets.length + flags.workloads.length > 0;
+  const path = hasWords ? pipelineFileOf(host) : null;
+  if (path === null) return [];
+  const [own, tip] = await textsOf(job, path);
+  const stack = job.own.soleStack ?? UNSCOPED;
+  if (own === null || resolve(job.own.folder, path) === resolve(job.tip.folder, path)) {
+    const why = `This job can't compare ${path}, which has its playbooks or variables, with the branch's newest commit.`;
+    const lead = "Set INFRA_PIPELINE to the path of the pipeline's file, from the job's folder in each checkout. ";
+    return [{ conflict: { kind: 'no_pipeline', stack, path }, why, lead }];
+  }
+  if (own === tip) return [];
+  const why = `A later merge has changed ${path}, which has this job's playbooks or variables.`;
+  return [{ conflict: { kind: 'pipeline', stack, path }, why }];
+}
+
+/** The same command line at the tip lacks all steps of such a stack. */
+async function leftEnvironments({ run: { flags }, own, tip, written }: LateJob): Promise<readonly Objection[]> {
+  if (flags.environments.length === 0) return [];
+  // `--rules-from` would give both checkouts the environments of the job's base.
+  const configOf = async (checkout: OfflineCheckout) => {
+    const { call } = await checkout.open();
+    return readConfiguration({ ...call, flags: { ...call.flags, rulesFrom: null } });
+  };
+  const configs = [await configOf(own), await configOf(tip)];
+  return written.flatMap((stack) => {
+    const [environment, later] = configs.map((config) => settingsOfStack(config, stack)?.environment ?? '');
+    const isSelected = (name = '') => flags.stacks.includes(stack) || flags.environments.includes(name);
+    if (!environment || !isSelected(environment) || isSelected(later)) return [];
+    const why = `A later merge has taken the stack ${stack} out of the environment ${environment}, so this job is out of date.`;
+    return { conflict: { kind: 'left_environment', stack, environment }, why };
   });
 }
 
-/** The plan has asked the other stacks already, as this checkout has them. So only the changed ones are asked again. */
-async function declaredAtTip(job: LateJob): Promise<readonly Diagnostic[]> {
-  const removals = removalsOf(job.planned);
-  if (removals.length === 0 || !job.tip.stacks.some(({ isChanged }) => isChanged)) return [];
-  const changed = await loadChangedStacks(job);
-  const declarerOf = await declarersAmong(job, changed, removals);
-  const unloaded = changed.find(({ errors }) => errors.length > 0)?.name;
-  const refusals = new Map<string, Diagnostic>();
-  for (const run of removals) {
-    const [stack, declarer] = [stackName(run.stack), await declarerOf(run)];
-    const by = declarer ?? unloaded;
-    if (by === undefined || refusals.has(`${stack} ${by}`)) continue;
-    nameUnlogged(job, run);
-    const what = isDelete(run) ? 'delete' : 'revoke a grant on';
-    const reason = declarer ? `the stack ${by} declares it` : `the stack ${by} does not load, and may declare it`;
-    const why = sentence`This job would ${what} ${mention(run.urn ?? run.address)}, but after a later merge ${reason}.`;
-    const compared = job.selection.stacks.find(({ name }) => name === by);
-    // Only the tip has a new stack.
-    const path = compared ? compared.changedLater?.path : job.tip.configPath;
-    refusals.set(`${stack} ${by}`, lateRefusal({ kind: 'declared', stack, by, path }, why, touching(job, [stack, by])));
+async function unloadedStacks(job: LateJob): Promise<readonly Objection[]> {
+  const found: Objection[] = [];
+  for (const stack of job.written) {
+    const { error } = await job.tip.load(stack);
+    if (error !== undefined) found.push(unloaded(stack, error));
   }
-  return [...refusals.values()];
+  return found;
 }
 
-async function loadChangedStacks(job: LateJob): Promise<readonly ListedStack[]> {
-  const { run, tip, planning } = job;
-  const checkout = await checkoutAt(job, tip.folder);
-  const except = new Set(tip.stacks.flatMap(({ name, isChanged }) => (isChanged ? [] : name)));
-  const query = { except, logged: new Set<string>(), stackRows: withOutputs(planning.stackRows, tip.stacks) };
-  // The recorder lends the job's packages to the other checkout.
-  return readRecorder.run(new Recording(checkout), () =>
-    loadListedStacks(checkout.call, { config: checkout.config, options: run.loaded.options }, query),
-  );
-}
-
-/** The result names a stack of `changed` that declares what a step removes. */
-async function declarersAmong(job: LateJob, changed: readonly ListedStack[], removals: readonly StepRun[]) {
-  const { planning } = job;
-  const { prepared } = planning;
-  const asking = { ...planning, ports: { ...planning.ports, listedStacks: async () => changed } };
-  const pruning = { ...asking, target: prepared.target, stacks: new Set<string>() };
-  const { kept } = await declaredByListedStacks(pruning, removals.flatMap(claimsEndedBy));
-  const access = lazily(() => accessAmong(job, changed));
-  return async (run: StepRun): Promise<string | undefined> => {
-    const stacks = claimsEndedBy(run).flatMap(({ urn }) => kept.get(urn)?.parts.slice(0, 1).map(String) ?? []);
-    for (const grant of grantsEndedBy(run)) {
-      const { certain, possible } = (await access()).whoDeclares(grant);
-      stacks.push(...[...certain, ...possible()].map(({ stack }) => stackName(stack)));
+/** The tip's steps have come from the job's packages, so they show no edit of a package. */
+async function changedPackages(job: LateJob): Promise<readonly Objection[]> {
+  for (const stack of job.written) {
+    const { borrowed = new Set<string>(), lockFiles = [] } = (await job.tip.load(stack)).stack ?? {};
+    for (const path of borrowed.size === 0 ? [] : lockFiles) {
+      const [own, tip] = (await textsOf(job, path)).map((text) => lockedVersions(text ?? '', borrowed));
+      if (jsonEquals(own, tip)) continue;
+      const why = `A later merge has changed a module's package in ${path}, for ${ofStack(stack)}.`;
+      return [{ conflict: { kind: 'file', stack, path }, why }];
     }
-    return stacks.find((stack) => changed.some(({ name }) => name === stack));
-  };
+  }
+  return [];
+}
+
+/** Of npm's lock file, only the entries of these packages. Any other lock file counts whole. */
+function lockedVersions(text: string, packages: ReadonlySet<string>): unknown {
+  const entries = Object.entries(mapAt(objectOf(orNull(() => JSON.parse(text))), 'packages'));
+  if (entries.length === 0) return text;
+  return entries.filter(([path]) => packages.has(path.split('node_modules/').at(-1) ?? ''));
+}
+
+/** The new reader's plan has the published values, and this job would not bring it the new ones. */
+async function gainedReaders({ run, planned, tip }: LateJob): Promise<readonly Objection[]> {
+  const publishers = new Set(planned.outputs?.map(({ stack }) => stack));
+  if (publishers.size === 0) return [];
+  const configs = [run.loaded.config, (await tip.open()).config];
+  return [...publishers].flatMap((stack) => {
+    const [before, after = []] = configs.map(({ project }) => stacksNeeding(project?.stacks ?? new Map(), stack));
+    const gained = after.filter((reader) => !before?.includes(reader));
+    if (gained.length === 0) return [];
+    const why = `This job would change the outputs of the stack ${stack}, which a later merge has added to the needs of ${shortList(gained)}.`;
+    return { conflict: { kind: 'gained_reader', stack, gained }, why };
+  });
 }

@@ -1,13 +1,15 @@
 // What the live plan of a late apply job would publish and remove, for the comparisons with the branch's tip.
+
 import { type Hint, sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../../core/documents/plan.ts';
 import type { TipConflict } from '../../../core/documents/stack-selection.ts';
+import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { publishedBy, type StackRow } from '../../../core/log/stack-rows.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { asGrant } from '../../../core/steps/member-access.ts';
-import { displayObject, type JsonObject } from '../../../core/values/value.ts';
+import { displayObject } from '../../../core/values/value.ts';
 import type { Described } from '../../../ownership/identity/grants-with-unknowns.ts';
 import { revokedBy } from '../../../plan/access/step-access.ts';
 import { leavesIdentity } from '../../../plan/checks/replaced-identity.ts';
@@ -18,37 +20,55 @@ import type { ListedStack } from '../../../plan/engine-ports.ts';
 import type { PlanRun } from '../../../plan/plan-run.ts';
 import type { StepRun } from '../../../plan/step-run.ts';
 import type { PlaybookRun } from '../../run/playbook-run.ts';
+import type { OfflineCheckout } from './offline-steps.ts';
 
-export interface LatePlan {
+export interface LateJob {
   readonly run: PlaybookRun;
   readonly planning: Planning;
   readonly planned: PlanRun;
+  readonly own: OfflineCheckout;
+  readonly tip: OfflineCheckout;
+  /** The steps that write or record. */
+  readonly pending: readonly StepRun[];
+  /** The stacks of those steps and of the changed outputs. */
+  readonly written: readonly string[];
 }
 
-export function lateRefusal(tipConflict: TipConflict, why: Hint, hint: string): Diagnostic {
-  return diagnostic('DIGEST_STALE', sentence`${why} Nothing was applied.`, { hint, tipConflict });
+/** A reason why the job is out of date. */
+export interface Objection {
+  /** Unset if the job's selection tells of it. */
+  readonly conflict?: TipConflict;
+  readonly why: Hint;
+  /** Goes before the remedy. */
+  readonly lead?: string;
+  /** Replaces the usual one, a newer merge's job or a new pull request. */
+  readonly remedy?: string;
 }
 
-/** The log's rows, as if these stacks had published these values too. */
-export function withOutputs(rows: readonly StackRow[], stacks: readonly { name: string; outputs: JsonObject }[]) {
-  const added = stacks.map(({ name: stack, outputs }): StackRow => {
-    const row = publishedBy(rows, stack);
-    const unpublished = { type: 'stack.outputs', stack, resources: {}, secrets: [], digest: null } as const;
-    return { ...(row ?? unpublished), outputs: { ...row?.outputs, ...outputs } };
-  });
-  return [...rows, ...added];
+export function ofStack(stack: string): string {
+  return stack === UNSCOPED ? 'the playbook' : `the stack ${stack}`;
 }
 
-/** The same with the outputs that the plan knows, and will publish. */
+export function stackOfRun({ soleStack }: OfflineCheckout, { item, stack }: StepRun): string {
+  return soleStack ?? item.step.selectedStack ?? stack;
+}
+
+export function unloaded(stack: string, error: Diagnostic): Objection {
+  const why = sentence`At the branch's newest commit, ${ofStack(stack)} does not load, so a later merge may have reverted this one. The first error: ${error.detail}`;
+  const lead = "The checkout of --latest needs the job's builds and submodules. ";
+  return { conflict: { kind: 'unloaded', stack }, why, lead };
+}
+
+/** The log's rows, as if the plan had published the outputs that it knows. */
 export function withComingOutputs({ stackRows }: Planning, { outputs = [] }: PlanRun): readonly StackRow[] {
   const coming = outputs.filter((one) => !one.unknown && !one.secret && one.change !== 'withdraw');
-  return withOutputs(
-    stackRows,
-    [...Map.groupBy(coming, ({ stack }) => stack)].map(([name, changes]) => ({
-      name,
-      outputs: Object.fromEntries(changes.map((change) => [change.name, change.after])),
-    })),
-  );
+  const added = [...Map.groupBy(coming, ({ stack }) => stack)].map(([stack, changes]): StackRow => {
+    const row = publishedBy(stackRows, stack);
+    const unpublished = { type: 'stack.outputs', stack, resources: {}, secrets: [], digest: null } as const;
+    const values = Object.fromEntries(changes.map(({ name, after }) => [name, after]));
+    return { ...(row ?? unpublished), outputs: { ...row?.outputs, ...values } };
+  });
+  return [...stackRows, ...added];
 }
 
 /** The steps that delete a resource or revoke a grant. */
@@ -60,7 +80,7 @@ export function removalsOf({ steps }: PlanRun): readonly StepRun[] {
 
 /** A refusal has no report, which would name a resource that the log lacks. An authoritative step names its removals. */
 export function nameUnlogged(
-  { run: { listener }, planned }: LatePlan,
+  { run: { listener }, planned }: LateJob,
   { ownership, urn, address, item }: StepRun,
 ): void {
   const shown = planned.plan.steps.find((step) => step.address === address);
@@ -92,7 +112,7 @@ export function claimsEndedBy(run: StepRun): readonly Owned[] {
 }
 
 /** Who declares which access, if `stacks` stand beside those of the plan. */
-export function accessAmong({ planning, planned }: LatePlan, stacks: readonly ListedStack[]) {
+export function accessAmong({ planning, planned }: LateJob, stacks: readonly ListedStack[]) {
   return declaredAccess(
     {
       ...planning,

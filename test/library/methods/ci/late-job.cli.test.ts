@@ -1,169 +1,225 @@
-// An apply job that is approved after later merges. `.infra-latest` has them.
-import { readFileSync, rmSync } from 'node:fs';
+// One table of late jobs, each played with and without `--changed-from`.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { CONFIG, openCompany, playbook } from '../../../support/ci/company.ts';
+import { openCompany, playbook, RULES } from '../../../support/ci/company.ts';
 import { ended } from '../../../support/ci/pull.ts';
-import { edit, planAndApply } from '../../../support/ci/repository.ts';
-import { isWrite } from '../../../support/cloud/google.ts';
+import { edit } from '../../../support/ci/repository.ts';
+import { CONFIG, cart, grant, lateJob, type Merges, NEEDING, pay, step, topic } from './support/late-job.ts';
 
-type Files = Readonly<Record<string, string>>;
-
-const PROD = CONFIG.replace(/.*dev: .*\n|.*dev-cart.*\n|, after: \[dev\]/g, '');
-const step = (action: string, input: string, more = '') =>
-  `  - { step: it, ${more}action: google.${action}.ensure, input: { ${input} } }\n`;
-
-/**
- * `change` is merged, and `later` after it. Returns the end of the first merge's job, and its comment. The resources of
- * the steps `byHand` exist, and the log lacks them.
- */
-async function lateJob(start: Files, change: Files, later: Files, byHand = '') {
-  const { forge, cloud, cwd, pull, write, checkOut, plan, apply } = await openCompany({ 'infra.yaml': PROD, ...start });
-  if (byHand !== '') {
-    write('.hand/infra.yaml', 'stacks: { hand: { playbooks: [hand.yaml] } }\n');
-    write('.hand/hand.yaml', playbook('hand', byHand));
-    const env = { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' };
-    await planAndApply('--all', { cwd: join(cwd, '.hand'), env });
-    rmSync(join(cwd, '.hand'), { recursive: true });
-    cloud.resetRequests();
-  }
-  for (const [path, text] of Object.entries(change)) write(path, text);
-  expect(await plan()).toMatchObject({ code: 0 });
-  checkOut('.infra-latest');
-  for (const [path, text] of Object.entries(later)) write(`.infra-latest/${path}`, text);
-  const end = await apply(forge.merge(pull), ' --latest .infra-latest');
-  const comment = pull.comments.find(({ body }) => body.startsWith('<!-- infra apply'))?.body ?? '';
-  const files = [...comment.matchAll(/^- <code>(.*)<\/code>$/gm)].map(([, file]) => file);
-  const writes = cloud.requests.map(({ method, path }) => `${method} ${path}`).filter(isWrite);
-  return { ...end, comment, files, writes };
+interface Situation extends Merges {
+  /** A part of the refusal. Without it, the job applies its plan. */
+  readonly said?: string;
+  /** What differs under `--changed-from`: the refusal's words, the files to touch, and the comment. */
+  readonly selected?: { readonly said?: string; readonly files?: readonly string[]; readonly comment?: RegExp };
 }
 
-describe('a late job deletes nothing that the tip declares', () => {
-  const TOPIC = step('pubsub.topics', 'name: refunds');
-  const grant = (member: string, more = '') =>
-    step('iam.bindings', `resource: projects/acme-shop, role: roles/pubsub.viewer, member: "${member}"${more}`);
-  const dropping = (it: string) => [{ 'cart.yaml': playbook('cart', it) }, { 'cart.yaml': playbook('cart') }] as const;
+const [ORDERS, ANN] = [topic('orders', 'v1'), grant('user:ann@acme.example')];
+const HOTFIX = { start: cart(ORDERS), change: cart(topic('orders', 'v2')) };
+const dropping = (it: string) => ({ start: cart(it), change: cart() });
+const reader = (name: string) => step('reader', 'pubsub.subscriptions.ensure', `name: reader, topic: ${name}`);
+const BROKEN = { 'pay.yaml': 'workflow: [{' };
+const BOTH = ['cart.yaml', 'pay.yaml'];
+const MOVED = {
+  said: 'the stack prod-pay declares it',
+  selected: { files: BOTH, comment: /DIGEST_STALE.*prod-cart.*merge of <code>pay\.yaml.*prod-pay/s },
+};
+/** The later merge's job applies the stack, so no file is left to touch. */
+const OWN_STACK = { said: 'has changed cart.yaml for the stack prod-cart', files: [] };
 
-  test.each([
-    ['a resource', TOPIC],
-    ['a grant', grant('user:ann@acme.example')],
-  ])('%s', async (_, it) => {
-    const end = await lateJob(...dropping(it), { 'pay.yaml': playbook('pay', it) });
-    expect(end).toMatchObject({ ...ended(5, 'the stack prod-pay declares it'), writes: [] });
-    expect(end.comment).toMatch(/DIGEST_STALE.*prod-cart.*merge of <code>pay\.yaml.*prod-pay/s);
-    expect(end.files).toEqual(['cart.yaml', 'pay.yaml']);
-  });
+const withAds = (config: string, need: string) =>
+  `${config}  prod-ads: { playbooks: [ads.yaml], needs: { ${need} } }\n`;
 
-  test('in a new stack, whose grant has an output that is not published yet', async () => {
-    const end = await lateJob(...dropping(grant('user:ann@acme.example')), {
-      'infra.yaml': `${PROD}  prod-ads: { playbooks: [ads.yaml], needs: { pay: prod-pay } }\n`,
-      'pay.yaml': playbook('pay', 'outputs: { oncall: "user:ann@acme.example" }\n'),
-      'ads.yaml': playbook('ads', grant('{{ needs.pay.outputs.oncall }}')),
-    });
-    expect(end).toMatchObject({ code: 5, writes: [], files: ['cart.yaml', 'ads.yaml'] });
-  });
-
-  test('a resource that the log lacks, and that a delete step names', async () => {
-    const deleting = step('pubsub.topics', 'name: refunds, project: acme-shop').replace('ensure', 'delete');
-    const change = { 'cart.yaml': playbook('cart', deleting) };
-    const end = await lateJob({}, change, { 'pay.yaml': playbook('pay', TOPIC) }, TOPIC);
-    expect(end.output).toMatch(/would delete Pub\/Sub topic "\S*refunds" \(step prod-cart:it\), but/);
-    expect(end).toMatchObject({ ...ended(5, 'the stack prod-pay declares it'), writes: [] });
-  });
-
-  test.each([
-    ['ann', { ...ended(5, '(step it), but after a later merge the stack prod-ads declares it'), writes: [] }],
-    ['bo', { code: 0, writes: [expect.stringMatching(/^DELETE .*memberships/)] }],
-  ])('an authoritative group drops ann, who joined by hand, and the tip declares %s', async (declared, expected) => {
-    const labels = 'labels: { cloudidentity.googleapis.com/groups.discussion_forum: "" }';
-    const group = (more = '') =>
-      step('cloudidentity.groups', `parent: customers/C01, groupKey: { id: team@acme.example }, ${labels}${more}`);
-    const member = (parent: string, who: string) =>
-      step(
-        'cloudidentity.groups.memberships',
-        `parent: "{{ ${parent} }}", preferredMemberKey: { id: ${who}@acme.example }`,
-      ).replace('step: it', 'step: member');
-    const cart = (more = '') => playbook('cart', `${group(more)}outputs: { team: "{{ steps.it.resource.name }}" }\n`);
-    const config = PROD.replace('[pay.yaml]', '[pay.yaml], needs: [prod-cart]');
-    const later = {
-      'infra.yaml': `${config}  prod-ads: { playbooks: [ads.yaml], needs: { cart: prod-cart } }\n`,
+function groupDroppingAnn(declared: string): Merges {
+  const labels = 'labels: { cloudidentity.googleapis.com/groups.discussion_forum: "" }';
+  const input = `parent: customers/C01, groupKey: { id: team@acme.example }, ${labels}`;
+  const group = (more = '') => step('it', 'cloudidentity.groups.ensure', input + more);
+  const member = (parent: string, who: string) =>
+    step(
+      'member',
+      'cloudidentity.groups.memberships.ensure',
+      `parent: "{{ ${parent} }}", preferredMemberKey: { id: ${who}@acme.example }`,
+    );
+  const outputs = 'outputs: { team: "{{ steps.it.resource.name }}" }\n';
+  return {
+    start: { 'infra.yaml': NEEDING, ...cart(group(), outputs) },
+    byHand: group() + member('steps.it.resource.name', 'ann'),
+    change: cart(group(', authoritative: true'), outputs),
+    later: {
+      'infra.yaml': withAds(NEEDING, 'cart: prod-cart'),
       'ads.yaml': playbook('ads', member('needs.cart.outputs.team', declared)),
-    };
-    const [start, change] = [
-      { 'infra.yaml': config, 'cart.yaml': cart() },
-      { 'cart.yaml': cart(', authoritative: true') },
-    ];
-    const byHand = group() + member('steps.it.resource.name', 'ann');
-    expect(await lateJob(start, change, later, byHand)).toMatchObject(expected);
-  });
-
-  test("a Google grant's old role, which replace: true leaves to the prune", async () => {
-    const old = grant('user:ann@acme.example');
-    const edited = old.replace('viewer', 'editor').replace('step: it,', 'step: it, replace: true,');
-    const [start, change] = [{ 'cart.yaml': playbook('cart', old) }, { 'cart.yaml': playbook('cart', edited) }];
-    const end = await lateJob(start, change, { 'pay.yaml': playbook('pay', old) });
-    expect(end).toMatchObject({ ...ended(5, 'the stack prod-pay declares it'), writes: [] });
-  });
-
-  test('or may declare, in a changed stack that does not load', async () => {
-    const end = await lateJob(...dropping(TOPIC), { 'pay.yaml': playbook('pay', '  - [') });
-    expect(end).toMatchObject({ ...ended(5, 'prod-pay does not load'), writes: [] });
-  });
-
-  test("and another team's merge stops no other delete", async () => {
-    const end = await lateJob(...dropping(TOPIC), { 'pay.yaml': playbook('pay', TOPIC.replace('refunds', 'other')) });
-    expect(end).toMatchObject({ code: 0, writes: [expect.stringMatching(/^DELETE .*refunds/)] });
-  });
-});
-
-describe('a stack that gains a reader at the tip', () => {
-  const config = `${PROD}  prod-ads: { playbooks: [ads.yaml], needs: [prod-cart] }\n`;
-  const cart = playbook('cart', 'outputs: { team: red }\n');
-  const start = { 'infra.yaml': config, 'cart.yaml': cart, 'ads.yaml': playbook('ads') };
-  const later = { 'infra.yaml': config.replace('[pay.yaml]', '[pay.yaml], needs: [prod-cart]') };
-
-  test('gets no new outputs from a late job, whose comment names all readers', async () => {
-    const end = await lateJob(start, { 'cart.yaml': cart.replace('red', 'blue') }, later);
-    expect(end).toMatchObject({ ...ended(5, 'added to the needs of prod-pay'), files: ['cart.yaml'] });
-    expect(end.comment).toMatch(/outputs of <code>prod-cart.*merge of <code>infra\.yaml.*prod-pay/);
-    expect(end.comment).not.toContain('Approve');
-  });
-
-  test('gets any other change', async () => {
-    const end = await lateJob(start, { 'cart.yaml': cart.replace('release: v1', 'release: v2') }, later);
-    expect(end).toMatchObject({ code: 0, writes: [expect.stringContaining('prod-cart')] });
-  });
-});
-
-describe("a stack whose files a cloud's value decides", () => {
-  const upload = step(
-    'storage.buckets.objects',
-    'bucket: acme-site, name: hours.txt, file: hours.txt',
-    `when: "{{ needs.pay.outputs.class == 'STANDARD' }}", `,
-  );
-  const site = step('storage.buckets', 'name: acme-site, location: EU');
-  const start = {
-    'infra.yaml': PROD.replace('[cart.yaml]', '[cart.yaml], needs: { pay: prod-pay }'),
-    'pay.yaml': playbook('pay', `${site}outputs: { class: "{{ steps.it.resource.storageClass }}" }\n`),
-    'hours.txt': 'Closed.',
+    },
   };
-  const change = { 'cart.yaml': playbook('cart', upload), 'hours.txt': 'Open.' };
+}
 
-  test('uploads no file that the tip has changed, and leaves that to the later merge', async () => {
-    const end = await lateJob(start, change, { 'hours.txt': 'Closed.' });
-    expect(end).toMatchObject({ ...ended(5, 'changed hours.txt for the stack prod-cart'), writes: [], files: [] });
-    expect(end.comment).toMatch(/has changed <code>hours\.txt.*own job applies <code>prod-cart/s);
+const TEAM = 'outputs: { team: red }\n';
+const GAINING = {
+  start: { 'infra.yaml': withAds(CONFIG, 'cart: prod-cart'), ...cart(TEAM), 'ads.yaml': playbook('ads') },
+  later: { 'infra.yaml': withAds(NEEDING, 'cart: prod-cart') },
+};
+
+const outputsOf = (fixed: string) =>
+  `outputs: { live: "{{ steps.orders.resource.labels.release }}", fixed: ${fixed} }\n`;
+const reading = (output: string) => ({
+  start: { 'infra.yaml': NEEDING, ...cart(ORDERS, outputsOf('v1')) },
+  change: pay(topic('copy', `{{ needs.cart.outputs.${output} }}`)),
+});
+const MIRRORING = {
+  start: cart(ORDERS, topic('other', 'v1')),
+  change: pay(
+    step('seen', 'pubsub.topics.describe', 'name: orders'),
+    topic('copy', '{{ steps.seen.resource.labels.release }}'),
+  ),
+};
+
+const UPLOADING = {
+  start: {
+    'infra.yaml': CONFIG.replace('[cart.yaml]', '[cart.yaml], needs: { pay: prod-pay }'),
+    ...pay(
+      step('site', 'storage.buckets.ensure', 'name: acme-site, location: EU'),
+      'outputs: { class: "{{ steps.site.resource.storageClass }}" }\n',
+    ),
+    'hours.txt': 'Closed.',
+  },
+  change: {
+    ...cart(
+      step(
+        'hours',
+        'storage.buckets.objects.ensure',
+        'bucket: acme-site, name: hours.txt, file: hours.txt',
+        `when: "{{ needs.pay.outputs.class == 'STANDARD' }}", `,
+      ),
+    ),
+    'hours.txt': 'Open.',
+  },
+};
+
+const SITUATIONS: Record<string, Situation> = {
+  'reverts an edit': { ...HOTFIX, later: HOTFIX.start, said: 'changed or removed orders', selected: OWN_STACK },
+  'edits another step of the stack': {
+    ...HOTFIX,
+    later: cart(topic('orders', 'v2'), topic('other', 'v1')),
+    selected: OWN_STACK,
+  },
+  'edits another stack': { ...HOTFIX, later: pay(topic('other', 'v1')) },
+  'breaks another stack, and the job deletes nothing': { ...HOTFIX, later: BROKEN },
+  'breaks the stack': { ...HOTFIX, later: { 'cart.yaml': 'workflow: [{' }, said: 'does not load', selected: OWN_STACK },
+
+  'declares a pruned resource in another stack': { ...dropping(ORDERS), later: pay(ORDERS), ...MOVED },
+  'declares a revoked grant in another stack': { ...dropping(ANN), later: pay(ANN), ...MOVED },
+  'declares a revoked grant in a new stack, with an output that is not published yet': {
+    ...dropping(ANN),
+    later: {
+      'infra.yaml': withAds(CONFIG, 'pay: prod-pay'),
+      ...pay('outputs: { oncall: "user:ann@acme.example" }\n'),
+      'ads.yaml': playbook('ads', grant('{{ needs.pay.outputs.oncall }}')),
+    },
+    said: 'the stack prod-ads',
+    selected: { files: ['cart.yaml', 'ads.yaml'] },
+  },
+  'declares a resource that the log lacks, and that a delete step names': {
+    byHand: ORDERS,
+    change: cart(step('it', 'pubsub.topics.delete', 'name: orders, project: acme-shop')),
+    later: pay(ORDERS),
+    said: 'orders" (step prod-cart:it), but after a later merge the stack prod-pay declares it',
+  },
+  'declares the member whom an authoritative group drops': {
+    ...groupDroppingAnn('ann'),
+    said: '(step it), but after a later merge the stack prod-ads declares it',
+  },
+  'declares another member of that group': groupDroppingAnn('bo'),
+  "declares a grant's old role, which replace: true leaves to the prune": {
+    start: cart(ANN),
+    change: cart(ANN.replace('viewer', 'editor').replace('step: may,', 'step: may, replace: true,')),
+    later: pay(ANN),
+    ...MOVED,
+  },
+  'breaks another stack, which may declare a pruned resource': {
+    ...dropping(ORDERS),
+    later: BROKEN,
+    said: 'prod-pay does not load, and may declare it',
+  },
+  'declares another resource than the pruned one': { ...dropping(ORDERS), later: pay(topic('other', 'v1')) },
+  'uses a pruned resource in another stack': {
+    ...dropping(ORDERS),
+    later: pay(reader('orders')),
+    said: 'reader in the stack prod-pay uses it',
+    selected: { files: BOTH, comment: /the step <code>reader<\/code> of <code>prod-pay<\/code> now uses/ },
+  },
+  'uses another resource than the pruned one': { ...dropping(ORDERS), later: pay(reader('prod-cart')) },
+
+  'adds a reader to outputs that the job changes': {
+    ...GAINING,
+    change: cart(TEAM.replace('red', 'blue')),
+    said: 'added to the needs of prod-pay',
+    selected: { files: ['cart.yaml'], comment: /outputs of <code>prod-cart.*merge of <code>infra\.yaml.*prod-pay/ },
+  },
+  'adds a reader to outputs that the job leaves alone': { ...GAINING, change: cart(ORDERS, TEAM) },
+  'edits the step behind an output that the job reads': {
+    ...reading('live'),
+    later: cart(topic('orders', 'v0'), outputsOf('v1')),
+    said: 'removed orders in the stack prod-cart',
+    selected: { files: ['cart.yaml', 'pay.yaml'] },
+  },
+  'edits an output that the job reads': {
+    ...reading('fixed'),
+    later: cart(ORDERS, outputsOf('v0')),
+    said: 'removed copy',
+  },
+  'edits an output that the job does not read': { ...reading('live'), later: cart(ORDERS, outputsOf('v0')) },
+  "edits another stack's resource that the job reads": {
+    ...MIRRORING,
+    later: cart(topic('orders', 'v0'), topic('other', 'v1')),
+    said: 'removed orders in the stack prod-cart',
+  },
+  "edits another stack's resource that the job does not read": {
+    ...MIRRORING,
+    later: cart(ORDERS, topic('other', 'v0')),
+  },
+
+  "changes an upload that a cloud's value has chosen": {
+    ...UPLOADING,
+    later: { 'hours.txt': 'Closed.' },
+    said: 'changed or removed hours',
+    selected: {
+      said: 'changed hours.txt for the stack prod-cart',
+      files: [],
+      comment: /has changed <code>hours\.txt.*own job applies <code>prod-cart/s,
+    },
+  },
+  'changes a file beside such an upload': { ...UPLOADING, later: { 'README.md': 'More.' } },
+};
+
+describe.each([
+  ['a whole environment', false],
+  ['--changed-from', true],
+])('with %s', (_, isSelecting) => {
+  const words = `--env prod ${RULES}${isSelecting ? ' --changed-from .infra-base' : ''}`;
+
+  test.each(Object.entries(SITUATIONS))('a later merge %s', async (_, situation) => {
+    const {
+      said = situation.said,
+      files,
+      comment = /DIGEST_STALE.*wrote nothing/s,
+    } = (isSelecting && situation.selected) || {};
+    const end = await lateJob({ ...situation, words });
+    if (said === undefined) {
+      expect(end.code, end.output).toBe(0);
+      expect(end.writes).not.toEqual([]);
+      return;
+    }
+    expect(end).toMatchObject({ ...ended(5, said), writes: [], ...(files && { files }) });
+    expect(end.comment).toMatch(comment);
   });
 
-  test('is applied after a merge of other files', async () => {
-    const end = await lateJob(start, change, { 'README.md': 'More.' });
-    expect(end).toMatchObject({ code: 0, writes: [expect.stringContaining('acme-site')] });
+  test('no later merge outdates a job that writes nothing', async () => {
+    const end = await lateJob({ start: cart(ORDERS), change: cart(ORDERS, '# A remark.\n'), later: cart(), words });
+    expect(end).toMatchObject({ code: 0, writes: [] });
   });
 });
 
 test("a stack's first reader passes its check, and its merge publishes the outputs", async () => {
-  const cart = playbook('cart', 'outputs: { team: red }\n');
-  const { forge, cwd, pull, plan, apply, comment } = await openCompany({ 'infra.yaml': PROD, 'cart.yaml': cart });
+  const { forge, cwd, pull, plan, apply, comment } = await openCompany({ 'infra.yaml': CONFIG, ...cart(TEAM) });
   edit(cwd, 'infra.yaml', '[pay.yaml]', '[pay.yaml], needs: { cart: prod-cart }');
   edit(cwd, 'pay.yaml', 'release: v1', 'release: "{{ needs.cart.outputs.team }}"');
   expect(await plan()).toMatchObject({ code: 0 });

@@ -1,4 +1,5 @@
-// An apply job with `--latest` alone, approved after later merges. `.infra-latest` has them.
+// The edits that outdate an apply job, step by step. Under `--changed-from`, any edit of the job's own stacks does.
+
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,74 +7,23 @@ import { describe, expect, test } from 'vitest';
 import { openCompany, playbook, RULES } from '../../../support/ci/company.ts';
 import { FakeForge, FORGE_TOKEN } from '../../../support/ci/forge.ts';
 import { ended, openPull } from '../../../support/ci/pull.ts';
-import { edit, planAndApply } from '../../../support/ci/repository.ts';
-import { isWrite } from '../../../support/cloud/google.ts';
+import { edit } from '../../../support/ci/repository.ts';
 import { FOLDER, openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
+import {
+  CONFIG,
+  cart,
+  type Files,
+  grant,
+  lateJob,
+  type Merges,
+  NEEDING,
+  pay,
+  step,
+  topic,
+} from './support/late-job.ts';
 
 type Texts = Readonly<Record<string, string>>;
-/** Null removes a file. */
-type Files = Readonly<Record<string, string | null>>;
-
-const CONFIG = `environments: { prod: { stacks: ["prod-*"] } }
-stacks:
-  prod-cart: { playbooks: [cart.yaml] }
-  prod-pay: { playbooks: [pay.yaml] }
-`;
-const NEEDING = CONFIG.replace('[pay.yaml]', '[pay.yaml], needs: { cart: prod-cart }');
-
-const step = (name: string, action: string, input: string, keys = '') =>
-  `  - { step: ${name}, ${keys}action: google.${action}, input: { ${input} } }\n`;
-const topic = (name: string, release: string, keys = '') =>
-  step(name, 'pubsub.topics.ensure', `name: ${name}, labels: { release: "${release}" }`, keys);
-const grant = (member: string, more = '') =>
-  step(
-    'may',
-    'iam.bindings.ensure',
-    `resource: projects/acme-shop, role: roles/pubsub.viewer, member: "${member}"${more}`,
-  );
-const cart = (...more: string[]) => ({ 'cart.yaml': playbook('cart', more.join('')) });
-const pay = (...more: string[]) => ({ 'pay.yaml': playbook('pay', more.join('')) });
-
-interface Merges {
-  readonly start?: Readonly<Record<string, string>>;
-  /** It is applied before `change`. */
-  readonly earlier?: Files;
-  readonly change: Files;
-  readonly later: Files;
-  /** The job's words, with `$PWD` for its folder. */
-  readonly words?: string;
-  readonly before?: (cwd: string) => void;
-}
-
-/** `change` is merged, and `later` after it. Returns the end of the first merge's job, and its comment. */
-async function lateJob({ start, earlier, change, later, words = `--env prod ${RULES}`, before }: Merges) {
-  const { forge, cloud, cwd, pull, write, checkOut, ci } = await openCompany({
-    'infra.yaml': CONFIG,
-    'ci.yml': '',
-    ...start,
-  });
-  const put = (folder: string, files: Files) => {
-    for (const [path, text] of Object.entries(files))
-      text === null ? rmSync(join(cwd, folder, path), { recursive: true }) : write(join(folder, path), text);
-  };
-  const line = `--name prod -- ${words.replaceAll('$PWD', cwd)}`;
-  const env = { INFRA_PIPELINE: '', CI_CONFIG_PATH: 'ci.yml', GITHUB_WORKFLOW_REF: '' };
-  if (earlier !== undefined) {
-    put('.', earlier);
-    await planAndApply('--all', { cwd, env: { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' } });
-  }
-  put('.', change);
-  const planned = await ci(`plan ${line}`, undefined, env);
-  expect(planned.code, planned.output).toBe(0);
-  checkOut('.infra-latest');
-  put('.infra-latest', later);
-  before?.(cwd);
-  cloud.resetRequests();
-  const end = await ci(`apply ${line} --latest .infra-latest`, forge.merge(pull), env);
-  const comment = pull.comments.find(({ body }) => body.startsWith('<!-- infra apply'))?.body ?? '';
-  return { ...end, comment, writes: cloud.requests.map(({ method, path }) => `${method} ${path}`).filter(isWrite) };
-}
 
 async function expectRefusal(merges: Merges, said: string): Promise<string> {
   const end = await lateJob(merges);
@@ -181,15 +131,6 @@ describe('a step whose result a write uses', () => {
     return expectRefusal(merges, 'removed first in');
   });
 
-  test.each([
-    ['is edited', edited, topic('other', 'v1'), true],
-    ['is not edited', first, topic('other', 'v0'), false],
-  ])("through a read of another stack's resource, which %s", async (_, read, other, isRefused) => {
-    const change = pay(step('seen', 'pubsub.topics.describe', 'name: first'), copy('mirror', 'seen'));
-    const merges = { start: cart(first, topic('other', 'v1')), change, later: cart(read, other) };
-    await (isRefused ? expectRefusal(merges, 'removed first in the stack prod-cart') : expectApplied(merges));
-  });
-
   const outputs = (fixed = 'v1') => `outputs: { live: "{{ steps.first.resource.labels.release }}", fixed: ${fixed} }\n`;
   const start = { 'infra.yaml': NEEDING, ...cart(first, outputs()) };
   const reader = (output: string) => pay(topic('reader', `{{ needs.cart.outputs.${output} }}`));
@@ -241,9 +182,6 @@ describe('a removal', () => {
     await expectRefusal({ ...merges, later: pay(reader('orders')) }, 'reader in the stack prod-pay uses it');
     await expectApplied({ ...merges, later: cart(reader('prod-cart')) });
   });
-
-  test('while another stack no longer loads', () =>
-    expectRefusal({ ...HOTFIX, change: cart(), later: { 'pay.yaml': 'workflow: [{' } }, 'may declare it'));
 
   test('by an authoritative step that the tip lacks', async () => {
     const bob = (more = '') => grant('user:bob@acme.example', more).replace('step: may', 'step: bob');

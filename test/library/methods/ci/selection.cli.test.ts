@@ -426,9 +426,8 @@ test.each([
   appendFileSync(join(cwd, own), '# More.\n');
   checkOut(cwd, '.infra-latest');
   appendFileSync(join(cwd, '.infra-latest', later), '# Later.\n');
-  const { stacks, tip } = await select(cwd, { tip: '.infra-latest' });
+  const { stacks } = await select(cwd, { tip: '.infra-latest' });
   expect(stacks.find(({ name }) => name === 'prod-cart')).toMatchObject({ ...expected, changedLater: { path: later } });
-  expect(tip?.stacks.find(({ name }) => name === 'prod-cart')?.isChanged).toBe(true);
 });
 
 test('advice names no file of an unedited reader, and no variables in place of a playbook', async () => {
