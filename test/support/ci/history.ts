@@ -24,6 +24,8 @@ const GIT_ENV = {
 };
 const LIMIT_MS = 60_000;
 const PRINT_ARGUMENTS = `infra() { printf '%s\\n' "$@"; }`;
+/** GitLab's runner checks out with git-lfs, which installs its hooks. The job's image lacks that program. */
+export const LFS_HOOK = `mkdir -p .git/hooks && printf '#!/bin/sh\\nexit 2\\n' > .git/hooks/post-checkout && chmod +x .git/hooks/*-checkout`;
 
 export class History {
   readonly #forge: FakeForge;
@@ -106,7 +108,7 @@ export class History {
     const isGithub = this.#forge.kind === 'github';
     const steps: readonly Step[] = isGithub
       ? job.steps
-      : [{ checkout: {} }, { run: [PRINT_ARGUMENTS, job.install, job.script].join('\n') }];
+      : [{ checkout: {} }, { run: LFS_HOOK }, { run: [PRINT_ARGUMENTS, job.install, job.script].join('\n') }];
     let printed = '';
     for (const step of steps) {
       const script = 'run' in step ? step.run : this.#checkoutScript({ ref: commit, ...step.checkout });
@@ -127,7 +129,7 @@ export class History {
       ...(path === undefined ? [] : [`rm -rf ${path}`, `mkdir ${path}`, `cd ${path}`]),
       'git init -q --template=',
       `git fetch -q --depth ${depth} ${origin} ${ref}`,
-      'git checkout -qf --detach FETCH_HEAD',
+      'git -c core.hooksPath=/dev/null checkout -qf --detach FETCH_HEAD',
       'git clean -qffdx',
       ...(keepsAccess === 'false' ? [] : [`git config remote.origin.url ${origin}`]),
     ].join('\n');

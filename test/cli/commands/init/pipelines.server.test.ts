@@ -62,7 +62,7 @@ test("the checkouts of --changed-only in GitLab's jobs pass shellcheck", async (
   const pull = forge.open();
   for (const event of [{ name: 'pull_request', pull } as const, forge.merge(pull)]) {
     const { script } = jobFor(cwd, forge, event);
-    expect(script).toContain('git worktree add');
+    expect(script).toContain('worktree add');
     // $SELECT is a flag and its value.
     expectNoFindings('shellcheck', ['--shell=sh', '-'], cwd, script.replace('$SELECT', '--env prod'));
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { FakeForge } from '../../../support/ci/forge.ts';
+import { LFS_HOOK } from '../../../support/ci/history.ts';
 import { initialised, succeed } from '../../../support/ci/repository.ts';
 import { argumentsOf, jobFor } from '../../../support/ci/runner.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
@@ -59,6 +60,7 @@ it.each([
     CI_COMMIT_SHA=$(git rev-parse lax) CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse main)
     git checkout -q main && GIT_COMMITTER_DATE=${at(4)} git ${merging}
     git worktree add -q --detach .infra-rules main
+    ${LFS_HOOK}
     ${job.script[0]}`;
   const env = {
     PATH: process.env['PATH'],

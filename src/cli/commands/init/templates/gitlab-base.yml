@@ -7,7 +7,7 @@
   fi
   git fetch --quiet --depth 1 origin "$base"
   rm -rf .infra-base
-  git worktree add --quiet --force --detach .infra-base FETCH_HEAD
+  git -c core.hooksPath=/dev/null worktree add --quiet --force --detach .infra-base FETCH_HEAD
 # Without a merged result, this job plans the branch alone. It fails if __branch__, in .infra-rules, has changed the same stacks.
 - |
   latest=

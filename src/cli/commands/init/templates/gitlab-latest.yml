@@ -3,4 +3,4 @@
 - |
   git fetch --quiet --depth 1 origin refs/heads/__branch__
   rm -rf .infra-latest
-  git worktree add --quiet --force --detach .infra-latest FETCH_HEAD
+  git -c core.hooksPath=/dev/null worktree add --quiet --force --detach .infra-latest FETCH_HEAD

@@ -46,5 +46,5 @@ infra-preview-destroy:
       if git merge-base --is-ancestor "${CI_MERGE_REQUEST_SOURCE_BRANCH_SHA:-$CI_COMMIT_SHA}" "$rules"; then
         rules=$CI_MERGE_REQUEST_DIFF_BASE_SHA
       fi
-      git -C .infra-rules checkout --quiet --detach "$rules"
+      git -C .infra-rules -c core.hooksPath=/dev/null checkout --quiet --detach "$rules"
     - infra ci destroy -- --lock-timeout 30m --rules-from .infra-rules/infra.yaml

@@ -51,7 +51,8 @@ workflow:
     - &infra-rules |
       git fetch --quiet --depth 1 origin "$INFRA_RULES_REF"
       rm -rf .infra-rules
-      git worktree add --quiet --force --detach .infra-rules FETCH_HEAD
+      # The runner's own checkout may leave a hook of Git LFS, which fails in an image without git-lfs.
+      git -c core.hooksPath=/dev/null worktree add --quiet --force --detach .infra-rules FETCH_HEAD
     - &infra-modules |
       # Installs the modules that playbooks take from npm, unless you have done so, as from a private registry.
       if [ ! -e node_modules/.package-lock.json ] && grep -rqsE --include='*.y*ml' --include='*.json' \
