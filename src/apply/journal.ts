@@ -98,8 +98,8 @@ export class Journal {
   readonly #request: JournalRequest;
   #lastNote: NoteBody | null = null;
   #commitSearch: Promise<void> | null = null;
-  /** Set from when the commit is known until an append takes it. */
-  #commitNote: NoteBody | null = null;
+  /** They go along with the next append. A run that logs nothing else does not log them. */
+  readonly #notes: NoteBody[] = [];
   #hasAppended = false;
   #races: Races | null = null;
   #stackRaces: StackRaces | null = null;
@@ -135,16 +135,21 @@ export class Journal {
     this.#lastNote = note;
   }
 
-  /** Once it is known, the commit goes along with the next append. A run that logs nothing else does not log it. */
+  /** The note goes along with the run's first rows. */
+  beginWith(note: NoteBody): void {
+    this.#notes.push(note);
+  }
+
+  /** Once it is known, the commit goes along with the next append. */
   noteCommit(found: Promise<RunCommit | null>): void {
     this.#commitSearch = found.then((commit) => {
-      this.#commitNote = commit && commitRow(commit);
+      if (commit !== null) this.#notes.push(commitRow(commit));
     });
   }
 
   async #release(locks: HeldLocks): Promise<void> {
     if (this.#hasAppended) await this.#commitSearch;
-    const notes = [this.#hasAppended ? this.#takeCommitNote() : null, this.#lastNote].filter((note) => note !== null);
+    const notes = [...(this.#hasAppended ? this.#notes.splice(0) : []), this.#lastNote].filter((note) => note !== null);
     if (notes.length > 0 && locks.releaseWith !== undefined) return locks.releaseWith(notes);
     try {
       if (notes.length > 0) await this.#append(() => notes).catch(causeOf);
@@ -269,28 +274,22 @@ export class Journal {
     return { execution_id: this.executionId, actor: settings.actor, infra: settings.version, target };
   }
 
-  #takeCommitNote(): NoteBody | null {
-    const note = this.#commitNote;
-    this.#commitNote = null;
-    return note;
-  }
-
   async #append(choose: () => readonly RowBody[]): Promise<readonly LogRow[]> {
     let rows: readonly RowBody[] = [];
-    const commitNote = this.#takeCommitNote();
+    const notes = this.#notes.splice(0);
     const chooseNow = () => {
       const races = this.#races;
       rows = choose().map((row) =>
         row.type === 'provider.fact' && races !== null ? factRow(races.besideLaterClaims(row.provider_fact)) : row,
       );
-      return commitNote === null || rows.length === 0 ? rows : [...rows, commitNote];
+      return rows.length === 0 ? rows : [...rows, ...notes];
     };
     const written = await this.#ports.log.append(this.#context(), chooseNow).catch((error: unknown) => {
       this.failure ??= causeOf(error);
       throw error;
     });
     if (rows.length > 0) this.#hasAppended = true;
-    else this.#commitNote ??= commitNote;
+    else this.#notes.unshift(...notes);
     for (const row of rows) {
       if (row.type !== 'provider.fact') continue;
       this.facts.push(row.provider_fact);

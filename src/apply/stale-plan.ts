@@ -1,8 +1,5 @@
-// Judges an apply job's live plan when the reviewed digest does not match. The reviewed plan is not stored.
-import { hasErrors } from '../core/diagnostics.ts';
-import { CHANGE_TRAITS, hasChanges, isPending } from '../core/documents/plan.ts';
+import { CHANGE_TRAITS, isPending } from '../core/documents/plan.ts';
 import type { Mismatch } from '../core/documents/stack-selection.ts';
-import { isIncomplete } from '../core/documents/unchecked-reasons.ts';
 import { appliedWith, publishedBy } from '../core/log/stack-rows.ts';
 import { jsonEquals } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
@@ -10,25 +7,12 @@ import type { Planning } from '../plan/context.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import type { ApplyRequest, NotApplied } from '../plan/engine-ports.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
-import { refreshesLog } from '../plan/stack-log-rows.ts';
 import { progressOf, variablesOf } from './confirmation.ts';
 
-interface LivePlan {
+interface StaleApply {
   readonly planning: Planning;
   readonly planned: PlanRun;
   readonly log: LogState;
-}
-
-/** Whether the plan has read everything, holds nothing back, and would change neither the cloud nor the log. */
-export function isAlreadyApplied({ planning, planned: { plan, steps }, log }: LivePlan): boolean {
-  const isRead = !isIncomplete(plan.gaps ?? []) && ![plan, ...plan.steps].some((one) => hasErrors(one.diagnostics));
-  const isHeld = plan.steps.some(({ held }) => held !== null);
-  const records =
-    plan.steps.some(({ recordsOutcome }) => recordsOutcome) || refreshesLog({ ...planning, steps }, log.stackRows);
-  return isRead && !isHeld && !records && !hasChanges(plan);
-}
-
-interface StaleApply extends LivePlan {
   readonly request: ApplyRequest;
   readonly begun: ReadonlySet<string>;
 }

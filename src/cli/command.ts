@@ -1,10 +1,8 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ApplyReport, Plan } from '../core/documents/plan.ts';
-import type { StackSelection } from '../core/documents/stack-selection.ts';
-import type { PlannedBy } from '../core/documents/stale-digest.ts';
 import type { Gap } from '../core/documents/unchecked-reasons.ts';
-import type { SuccessOf } from '../core/log/job-success.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
+import type { JobContext } from '../library/caller.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
 import type { NightViews } from '../views/model/watching/nightly-issue.ts';
@@ -38,11 +36,7 @@ export interface Watch {
   /** Not called after a bug or a wrong flag. A failure that follows a result replaces it. */
   take(result: CommandResult): void;
   readonly night?: NightWatch | undefined;
-  readonly selection?: StackSelection | undefined;
-  readonly successOf?: SuccessOf | undefined;
-  readonly onAlreadyApplied?: (() => void) | undefined;
-  /** The release that the reviewed plan's comment names. */
-  readonly plannedBy?: PlannedBy | undefined;
+  readonly job?: JobContext | undefined;
 }
 
 /** The result or the failure that a command has printed. */
@@ -54,8 +48,8 @@ export interface CommandResult {
   readonly markdown: string;
   /** Workflow commands for GitHub's runner. */
   readonly annotations: string;
-  /** The Markdown without a plan's digest and command, for a comment whose merge applies it. */
-  unconfirmed(): Promise<string>;
+  /** The Markdown without a plan's digest and command, for a comment whose merge applies it. It leaves `reserved` bytes free. */
+  unconfirmed(reserved: number): Promise<string>;
 }
 
 /** For `drift` and `orphans`. */

@@ -48,10 +48,7 @@ export function calling<Name extends MethodName>(
       prompter,
       isJob: invocation.watch !== undefined,
       known: invocation.watch?.night?.known,
-      selection: invocation.watch?.selection,
-      successOf: invocation.watch?.successOf,
-      onAlreadyApplied: invocation.watch?.onAlreadyApplied,
-      plannedBy: invocation.watch?.plannedBy,
+      ...invocation.watch?.job,
       findsUnapplied: invocation.flags.unapplied,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);

@@ -1,7 +1,9 @@
-// A stack's comment on a pull request shows its plan, and carries the digest from the review to the apply.
+// A stack's comment on a pull request shows its plan, and carries the digest and the marks from the review to the apply.
+
 import { steadyBackoff } from '../core/backoff.ts';
-import { DiagnosticError, diagnostic, diagnosticsOf, failure } from '../core/diagnostics.ts';
-import { otherReleaseText, type PlannedBy } from '../core/documents/stale-digest.ts';
+import { DiagnosticError, diagnostic, diagnosticsOf, failure, shortList } from '../core/diagnostics.ts';
+import { Marks, type PlannedWork } from '../core/documents/approval.ts';
+import { otherReleaseText, type PlannedBy, uncoveredText } from '../core/documents/stale-digest.ts';
 import type { Clock, Comment, Forge, MergedPullRequest } from './forge.ts';
 
 export interface ShownPlan {
@@ -12,16 +14,25 @@ export interface ShownPlan {
   readonly release?: string;
   /** The stacks that the digest does not cover. */
   readonly deferred?: readonly string[];
+  /** Empty if an untracked file forbids them. Null if no stack was planned. */
+  readonly marks?: string | null;
 }
 
-/** Reviewers see these lines. They are the last ones, so no text of a playbook can stand in for them. */
+/** These lines are the last ones, so no text of a playbook can stand in for them. Reviewers see all but the first. */
 const FOOTER =
-  /(?:\nPlanned by infra `([\w.+-]+)`\.\s*)?\nMerging commit `([0-9a-f]+)` applies the digest `([0-9a-f]{64})`\.\s*$/;
+  /(?:(?:\n<!-- infra marks: ([\w+/]*) -->\n)?\nPlanned by infra `([\w.+-]+)`\.\s*)?\nMerging commit `([0-9a-f]+)` applies the digest `([0-9a-f]{64})`\.\s*$/;
+
+/** GitHub refuses a comment of more than 65,536 characters. */
+const MOST_BYTES = 65_500;
+const NO_ROOM =
+  'This plan is so large that its job applies it only whole. Let earlier merges be applied before its last plan.';
 
 interface Review {
   readonly digest: string;
   readonly head: string;
   readonly plannedBy: PlannedBy;
+  /** Null if the comment has no line for them. It then approves exactly its digest. */
+  readonly marks: Marks | null;
 }
 
 /** A forge indexes a merge late, so it is asked again for a commit's pull request. */
@@ -29,15 +40,18 @@ const INDEX_RETRIES = 4;
 const INDEX_BACKOFF = { firstMs: 1000, longestMs: 8000 };
 const NEW_REVIEW = 'open a pull request from a branch of this repository, and merge it once its plan is reviewed';
 
-function footerOf(head: string, { digest, release }: ShownPlan): string {
+function footerOf(head: string, { digest, release, marks }: ShownPlan): string {
   if (digest === null) return `Commit \`${head}\` has no plan that can be applied.`;
-  return `Planned by infra \`${release}\`.\n\nMerging commit \`${head}\` applies the digest \`${digest}\`.`;
+  const hidden = marks == null ? '' : `<!-- infra marks: ${marks} -->\n\n`;
+  return `${hidden}Planned by infra \`${release}\`.\n\nMerging commit \`${head}\` applies the digest \`${digest}\`.`;
 }
 
 /** Null if the comment has no plan that can be applied. */
 function reviewIn(comment: Comment | undefined): Review | null {
-  const [, plannedBy = null, head = '', digest] = FOOTER.exec(comment?.body ?? '') ?? [];
-  return digest === undefined ? null : { digest, head, plannedBy };
+  const [, marks, plannedBy = null, head = '', digest] = FOOTER.exec(comment?.body ?? '') ?? [];
+  return digest === undefined
+    ? null
+    : { digest, head, plannedBy, marks: marks === undefined ? null : new Marks(digest, marks) };
 }
 
 function markerOf(name: string): string {
@@ -56,9 +70,10 @@ export async function publishPlan(forge: Forge, name: string, plan: ShownPlan): 
   if ((await forge.openHead(number)) !== head)
     return `Pull request ${number} is closed or has a newer commit, so its comment stays as it is.`;
   const later = `**Merging does not apply \`${deferred.join('`, `')}\`.** That takes another pull request after this apply.`;
-  const body = [markerOf(name), markdown.trim(), ...(deferred.length > 0 ? [later] : []), footerOf(head, plan)].join(
-    '\n\n',
-  );
+  const shown = [markerOf(name), markdown.trim(), ...(deferred.length > 0 ? [later] : [])];
+  const marked = [...shown, footerOf(head, plan)].join('\n\n');
+  const hasRoom = !plan.marks || Buffer.byteLength(marked) <= MOST_BYTES;
+  const body = hasRoom ? marked : [...shown, NO_ROOM, footerOf(head, { ...plan, marks: null })].join('\n\n');
   const comment = await findComment(forge, number, name);
   if (comment === undefined) await forge.addComment(number, body);
   else await forge.editComment(number, comment.id, body);
@@ -66,12 +81,26 @@ export async function publishPlan(forge: Forge, name: string, plan: ShownPlan): 
 }
 
 /** Stops a merge whose apply would be refused. Throws DiagnosticError (DIGEST_STALE). */
-export async function requireSameInQueue(forge: Forge, name: string, digest: string, release: string): Promise<void> {
+export async function requireSameInQueue(
+  forge: Forge,
+  name: string,
+  plan: ShownPlan,
+  work?: PlannedWork,
+): Promise<void> {
   if (forge.queued === null) return;
   const review = reviewIn(await findComment(forge, forge.queued, name));
-  if (review === null || review.digest === digest) return;
+  if (review === null) return;
+  const { digest, marks, plannedBy } = review;
+  const isWhole = digest === plan.digest && !(work && marks?.recordedSince(work).length);
+  const uncovered = marks && work && 'files' in work ? marks.uncovered(work, work.files) : undefined;
+  if (isWhole || uncovered === null) return;
   const differs = `In the merge queue, the plan of ${name} is not the one on pull request ${forge.queued}.`;
-  const detail = `${otherReleaseText(review.plannedBy, release)} ${differs}`.trim();
+  const causes = [
+    otherReleaseText(plannedBy, plan.release ?? ''),
+    differs,
+    uncovered && uncoveredText(uncovered, shortList),
+  ];
+  const detail = causes.filter(Boolean).join(' ');
   throw failure(
     'DIGEST_STALE',
     detail,
@@ -80,7 +109,7 @@ export async function requireSameInQueue(forge: Forge, name: string, digest: str
 }
 
 /** The plan that the comment showed when its pull request was merged. Throws DiagnosticError (CONFIRM_REQUIRED). */
-export async function reviewOfMerge(forge: Forge, name: string, clock: Clock): Promise<Omit<Review, 'head'>> {
+export async function reviewOfMerge(forge: Forge, name: string, clock: Clock): Promise<Review> {
   const merged = await waitForMerge(forge, clock);
   const comment = await findComment(forge, merged.number, name);
   const review = reviewIn(comment);
@@ -89,7 +118,7 @@ export async function reviewOfMerge(forge: Forge, name: string, clock: Clock): P
   if (review.head !== merged.head)
     throw notReviewed(`The plan on pull request ${merged.number} is not of its last commit.`);
   await requireUnedited(forge, merged, comment);
-  return { digest: review.digest, plannedBy: review.plannedBy };
+  return review;
 }
 
 /** When the merged pull request got its last plan, in milliseconds. Null if the forge does not tell. */

@@ -1,17 +1,32 @@
 // The caller's side of a method: what the command line or a program supplies, and the errors that it gets back.
 
 import { type Code, type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
+import type { Approval, PlannedWork } from '../core/documents/approval.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
 import type { StackSelection } from '../core/documents/stack-selection.ts';
 import type { PlannedBy } from '../core/documents/stale-digest.ts';
-import type { JobSuccess, SuccessOf } from '../core/log/job-success.ts';
+import type { JobRun, SuccessOf } from '../core/log/job-notes.ts';
 import type { KnownFindings } from '../core/news/finding-lifecycle.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
 import type { StepNames } from './run/step-names.ts';
 import type { System } from './system/system.ts';
 
-export interface Caller {
+/** What a plan job or an apply job hands to the method that it runs. */
+export interface JobContext {
+  /** Set under `--changed-from`. The job's command then names only the selected stacks. */
+  readonly selection?: StackSelection | undefined;
+  /** A plan job's. It gets the writes of the plan, for the marks of its comment. */
+  readonly onWork?: ((work: PlannedWork) => void) | undefined;
+  /** An apply job's. `apply` notes that success in the log. */
+  readonly successOf?: SuccessOf | undefined;
+  /** The release that the reviewed plan's comment names. */
+  readonly plannedBy?: PlannedBy | undefined;
+  /** Unset if that comment approves exactly its digest, and under the job's `--confirm`. */
+  readonly approval?: Approval | undefined;
+}
+
+export interface Caller extends JobContext {
   readonly host: System;
   readonly listener: Listener;
   /** A caller without a prompter is never asked anything. */
@@ -22,16 +37,8 @@ export interface Caller {
   readonly known?: KnownFindings | undefined;
   /** `drift` also plans each stack. Only a nightly job asks for that. */
   readonly findsUnapplied?: boolean | undefined;
-  /** An apply job's, under `--changed-from`. `apply` then refuses a plan that the later merges have outdated. */
-  readonly selection?: StackSelection | undefined;
-  /** An apply job's. `apply` notes that success in the log. */
-  readonly successOf?: SuccessOf | undefined;
   /** `history` tells it of those notes. */
-  readonly onSuccess?: (success: JobSuccess) => void;
-  /** An apply job's. With it, `apply` passes a plan of another digest that has nothing left to do, and calls it. */
-  readonly onAlreadyApplied?: (() => void) | undefined;
-  /** The release that the reviewed plan's comment names. */
-  readonly plannedBy?: PlannedBy | undefined;
+  readonly onSuccess?: (success: JobRun) => void;
   /**
    * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
    * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.

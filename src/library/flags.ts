@@ -253,7 +253,7 @@ export const FLAGS = {
   ),
   latest: single(
     '--latest <dir>',
-    "a checkout of the branch's newest commit: ci apply refuses if a later merge has changed what it would write, or with --changed-from a selected stack",
+    "a checkout of the branch's newest commit: ci apply refuses if a later merge has changed what it would write, or with --changed-from a selected stack; otherwise it also applies what other runs have left of the reviewed plan",
   ),
   unapplied: toggle(
     '--unapplied',

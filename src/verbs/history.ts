@@ -4,7 +4,7 @@ import { distinctBy } from '../core/distinct.ts';
 import type { PastChange, PastRun } from '../core/documents/reports.ts';
 import { type ChangedField, claimKey, earlierClaimKey, FactChanges, hasValues } from '../core/log/fact-changes.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { type JobSuccess, successIn } from '../core/log/job-success.ts';
+import { type JobRun, jobThatHas } from '../core/log/job-notes.ts';
 import { commitIn, type RunCommit } from '../core/log/run-commit.ts';
 import { isUrn } from '../core/steps/address.ts';
 import { type Json, once } from '../core/values/value.ts';
@@ -30,7 +30,7 @@ export interface HistoryRequest {
   readonly warn: Warn;
   /** Hears of the facts and requests that are read, newest first. */
   onFact?(fact: ProviderFact): void;
-  readonly onSuccess?: ((success: JobSuccess) => void) | undefined;
+  readonly onSuccess?: ((success: JobRun) => void) | undefined;
 }
 
 /** The runs that changed something, or may have, newest first. */
@@ -124,7 +124,7 @@ class RunReader implements NewestFirstReader {
   }
 
   #addNote({ json, executionId }: HistoryRow): void {
-    const [commit, success] = [commitIn(json as Json), successIn(json as Json)];
+    const [commit, success] = [commitIn(json as Json), jobThatHas('succeeded', json as Json)];
     if (commit) this.#commits.set(String(executionId), commit);
     if (success) this.#request.onSuccess?.(success);
   }

@@ -62,7 +62,13 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
       run.leftovers.length > 0 ||
       refreshesLog({ ...planning, steps }, log.stackRows));
   const recording = onlyRefreshes && areDecisive(run.leftovers, planning) && { recordsLeftovers: true };
-  return { plan: { ...plan, ...recording, diagnostics }, digestInput, ...(onlyRefreshes && { onlyRefreshes }) };
+  const work = request.withWork && { work: (await import('../plan/digest/work.ts')).workOf(planning, run) };
+  return {
+    plan: { ...plan, ...recording, diagnostics },
+    digestInput,
+    ...(onlyRefreshes && { onlyRefreshes }),
+    ...work,
+  };
 }
 
 /**

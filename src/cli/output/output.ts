@@ -219,18 +219,18 @@ export class Output implements Listener {
     const { watch } = this.#settings;
     if (watch === undefined) return;
     const { forJob, diagnostics } = result;
-    const comment = async (shown: Result) => {
+    const comment = async (shown: Result, reserved = 0) => {
       if (this.#settings.command !== 'plan') return this.#render(shown, 'markdown');
       const { renderForPipeline } = await import('./pipeline-formats.ts');
       const { asComment } = await import('../../views/model/plan/for-comment.ts');
-      return renderForPipeline('markdown', asComment(this.viewIn('markdown', shown)), this.#settings);
+      return renderForPipeline('markdown', asComment(this.viewIn('markdown', shown)), this.#settings, reserved);
     };
     watch.take({
       diagnostics: [...diagnostics, ...this.#earlyWarnings],
       report: forJob?.report ?? null,
       markdown: await comment(result),
       annotations: await this.#render(result, 'github'),
-      unconfirmed: () => comment(forJob ? { ...result, view: forJob.unconfirmed } : result),
+      unconfirmed: (reserved) => comment(forJob ? { ...result, view: forJob.unconfirmed } : result, reserved),
     });
   }
 

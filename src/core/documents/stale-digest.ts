@@ -1,4 +1,5 @@
 // The things that every refusal of a stale digest tells, in the terminal and on a pull request.
+import type { Uncovered } from './approval.ts';
 
 /** The release of infra that made a plan. Null if the stored plan or the comment names none. */
 export type PlannedBy = string | null;
@@ -31,4 +32,23 @@ export function progressText(progress: Progress | null): string {
   const { done, total } = progress;
   const steps = `${total ?? done} ${(total ?? done) === 1 ? 'step' : 'steps'}`;
   return `An earlier apply of this plan has done ${total === null ? steps : `${done} of its ${steps}`}.`;
+}
+
+/** Why the marks of a comment don't cover a plan. `no_tip`: they would, if the job had `--latest`. */
+export function uncoveredText(uncovered: Uncovered | 'no_tip', list: (names: readonly string[]) => string): string {
+  if (uncovered === 'no_tip')
+    return 'The review showed all that is left to do, but only a job with --latest applies such a rest.';
+  const { hasOtherFiles, unreviewed, recorded, missing } = uncovered;
+  const named = missing.filter((address) => address !== null);
+  const unnamed = missing.length - named.length;
+  return [
+    hasOtherFiles && 'The playbooks, or files that they read, are not the reviewed ones.',
+    unreviewed.length > 0 && `The review did not show today's change of ${list(unreviewed)}.`,
+    recorded.length > 0 &&
+      `Since the review, another run has written ${list(recorded)}, which this plan would write again.`,
+    named.length > 0 && `The reviewed change of ${list(named)} is neither planned nor done.`,
+    unnamed > 0 && `The playbooks no longer have ${unnamed} of the reviewed changes.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

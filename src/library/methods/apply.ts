@@ -2,6 +2,8 @@ import { type Advice, advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, hasWork, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
+import { lazily } from '../../core/values/value.ts';
+import type { CheckedApply } from '../../verbs/apply.ts';
 import { questionAbout } from '../../views/text.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks, STACKS_FLAGS } from '../flags.ts';
@@ -48,8 +50,8 @@ export async function apply(given: Call): Promise<ApplyResult> {
   return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run): Promise<ApplyResult> => {
     const reviewed = await reviewedPlan(run, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
-    const { successOf, onAlreadyApplied } = call;
-    return applyPlan(run, { confirm, reviewed, objections: await objectionsOfJob(run), successOf, onAlreadyApplied });
+    const [objections, approval] = [await objectionsOfJob(run), approvalOfJob(run)];
+    return applyPlan(run, { confirm, reviewed, objections, approval, successOf: call.successOf });
   });
 }
 
@@ -57,6 +59,12 @@ export async function apply(given: Call): Promise<ApplyResult> {
 async function objectionsOfJob(run: PlaybookRun) {
   const { latest } = run.flags;
   return latest === null ? undefined : (await import('./ci/late-job.ts')).objectionsOfLatest(run, latest);
+}
+
+function approvalOfJob(run: PlaybookRun): CheckedApply['approval'] {
+  const { approval, flags, ports } = run;
+  const hashOfFiles = lazily(async () => (await import('../run/reviewed-files.ts')).hashOfFiles(run));
+  return approval && { ...approval, hashOfFiles, mayApplyRest: flags.latest !== null, history: ports.log };
 }
 
 /** The playbook is not loaded yet, so nothing tells whether a value of `--set` is secret. */

@@ -4,20 +4,21 @@ import type { PlanRun } from '../plan-run.ts';
 
 /**
  * Makes today's plan. A job of the same merge may have offered a claim since the review, so a plan without those offers
- * is returned if only that has the digest `confirm`. The next plan takes the claim.
+ * is returned if only that is confirmed. The next plan takes the claim.
  */
 export async function planAsConfirmed(
-  confirm: string,
+  isConfirmed: (from: Planning, run: PlanRun) => Promise<boolean>,
   planning: Planning,
   log: LogState,
   plan: (from: Planning) => Promise<PlanRun>,
 ): Promise<PlanRun> {
   const today = await plan(planning);
-  const beforeOffers = today.plan.digest === confirm ? null : withoutTakenOffers(log, today);
-  if (beforeOffers === null) return today;
+  const beforeOffers = withoutTakenOffers(log, today);
+  if (beforeOffers === null || (await isConfirmed(planning, today))) return today;
   const ports = { ...planning.ports, emit: () => undefined };
-  const asReviewed = await plan(await startPlanning(ports, planning.prepared, beforeOffers));
-  return asReviewed.plan.digest === confirm ? asReviewed : today;
+  const before = await startPlanning(ports, planning.prepared, beforeOffers);
+  const asReviewed = await plan(before);
+  return (await isConfirmed(before, asReviewed)) ? asReviewed : today;
 }
 
 /** The log without the offers that today's plan would take. Null if there are none. */

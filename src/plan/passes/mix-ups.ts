@@ -12,7 +12,7 @@ import type { PlanDraft } from '../plan-draft.ts';
 export async function refuseMixUps({ context, undeclared, runs }: PlanDraft): Promise<void> {
   // Older pipelines pass `--prune` in every job.
   const isLifted = context.prepared.options.prune === true && !context.ports.invocation?.isJob;
-  if (undeclared === null || isLifted || context.isResumed || !runs.some(({ item }) => item.isPruned)) return;
+  if (undeclared === null || isLifted || context.mayBePart || !runs.some(({ item }) => item.isPruned)) return;
   const { findMixUps } = await import('../deletion/mix-ups.ts');
   throwErrors(findMixUps(context, undeclared, runs).map((mixUp) => refusalOf(context, mixUp)));
 }

@@ -15,7 +15,7 @@ export interface Part {
 }
 
 /** GitHub refuses a comment of more than 65,536 characters, and whoever posts this one may add to it. */
-const LIMIT = 59_900;
+export const LIMIT = 59_900;
 const NOTICE_ROOM = 900;
 const NOTICE_NAMES_ROOM = 600;
 const ENCODER = new TextEncoder();

@@ -1,6 +1,6 @@
 // A successful apply job leaves no comment, so only the event log knows that a refused job is a repeat.
 import { DiagnosticError } from '../../../core/diagnostics.ts';
-import type { JobSuccess } from '../../../core/log/job-success.ts';
+import type { JobRun } from '../../../core/log/job-notes.ts';
 import { jsonEquals } from '../../../core/values/value.ts';
 import { hasFailedLast } from '../../../forge/apply-comment.ts';
 import { MethodFailure, SILENT_LISTENER } from '../../../library/caller.ts';
@@ -11,15 +11,15 @@ import { withAccess } from './run-verb.ts';
 /** The newest runs of the log that are searched. */
 const MOST_RUNS = 1000;
 
-/** The note that the log gets if this job succeeds. Another merge may have the same digest, so it has the commit. */
-export function successOfJob({ name, forge: { commit }, digest }: Job): JobSuccess | null {
+/** How the log's notes name this job. Another merge may have the same digest, so it has the commit. */
+export function runOfJob({ name, forge: { commit }, digest }: Job): JobRun | null {
   return commit === null || digest === undefined ? null : { job: name, commit, digest };
 }
 
 /** Whether the log has the job's success, and no comment tells of a later failure. False in doubt. */
 export async function hasSucceededBefore(job: Job): Promise<boolean> {
   const { forge } = job;
-  const own = successOfJob(job);
+  const own = runOfJob(job);
   if (own === null) return false;
   try {
     const merged = await forge.mergedPullRequest();
@@ -31,9 +31,9 @@ export async function hasSucceededBefore(job: Job): Promise<boolean> {
   }
 }
 
-async function loggedSuccesses(job: Job): Promise<readonly JobSuccess[]> {
+async function loggedSuccesses(job: Job): Promise<readonly JobRun[]> {
   const { callMethod } = await import('../../../library/methods.ts');
-  const found: JobSuccess[] = [];
+  const found: JobRun[] = [];
   await withAccess(job, (access) => {
     const host = { ...job.host, ...access };
     return callMethod(

@@ -1,8 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { StackSelection } from '../../../core/documents/stack-selection.ts';
-import type { PlannedBy } from '../../../core/documents/stale-digest.ts';
-import type { SuccessOf } from '../../../core/log/job-success.ts';
 import type { Clock, Forge } from '../../../forge/forge.ts';
+import type { JobContext } from '../../../library/caller.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
 import type { Flags } from '../../../library/flags.ts';
 import type { System } from '../../../library/system/system.ts';
@@ -20,19 +18,11 @@ export interface JobRunner {
 }
 
 /** `flags` has only those before `--`. */
-export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
+export interface JobRequest extends Pick<Invocation, 'host' | 'flags'>, JobContext {
   readonly runner: JobRunner;
   /** It names the comment and the issue. */
   readonly name: string;
   readonly command: JobCommand;
-  /** Set under `--changed-from`. The command then names only the selected stacks. */
-  readonly selection?: StackSelection;
-  /** Set for the apply of a merge. */
-  readonly successOf?: SuccessOf;
-  /** Set if a plan with nothing left to do passes, whatever its digest. */
-  readonly onAlreadyApplied?: (() => void) | undefined;
-  /** The release that the reviewed plan's comment names. */
-  readonly plannedBy?: PlannedBy | undefined;
 }
 
 export interface Job extends JobRequest {

@@ -1,4 +1,5 @@
 import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
+import { type Marks, marksText, type PlannedWork } from '../../../core/documents/approval.ts';
 import { type ApplyReport, hasDeferred, type PlanStep } from '../../../core/documents/plan.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { publishPlan, requireSameInQueue, reviewOfMerge } from '../../../forge/plan-comment.ts';
@@ -10,12 +11,15 @@ import { exitOfApply, exitOfSteps } from '../../exit-codes.ts';
 import { endOfError, endOfReport, type JobEnd, tellOutcome, waitingStacks } from './apply-outcome.ts';
 import { requireSameSelection, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
-import { successOfJob } from './earlier-runs.ts';
+import { runOfJob } from './earlier-runs.ts';
 import { clockOf, confirming, type Job } from './job-flags.ts';
 import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
 import { requireCurrentBranch } from './old-branch.ts';
 import { appliedIn, failedText, isComplete, type VerbResult } from './run-verb.ts';
 import { unplannedNotices } from './unplanned-files.ts';
+
+/** A long plan gives way to marks of up to so many characters, which is enough for 500 writes. */
+const MARKS_ROOM = 9100;
 
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
 export async function plan(given: Job, jobNotices: readonly string[] = []): Promise<ExitCode> {
@@ -28,11 +32,16 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
   const job = await withSelection(given).catch(publishFailure);
   await requireCurrentBranch(job, jobNotices);
   // The job's machine is discarded, so a saved plan would serve nobody.
-  const result = await runSelected(job, 'plan', { save: false }).catch(publishFailure);
-  const { code, digest } = result;
-  const markdown = isComplete(code) && digest !== null ? (await result.unconfirmed()).trim() : result.markdown;
+  const works: PlannedWork[] = [];
+  const onWork = (work: PlannedWork) => works.push(work);
+  const result = await runSelected({ ...job, onWork }, 'plan', { save: false }).catch(publishFailure);
+  const [{ code, digest }, [work]] = [result, works];
+  const isAppliable = isComplete(code) && digest !== null;
+  const marks = isAppliable && work ? marksOf(job, digest, work) : null;
+  const reserved = marks !== null && marks.length <= MARKS_ROOM ? marks : '';
+  const markdown = isAppliable ? (await result.unconfirmed(reserved.length)).trim() : result.markdown;
   const unplanned = await unplannedNotices(job);
-  const notices = [...jobNotices, ...unplanned, ...selectionNotices(job, [...unplanned, markdown].join())];
+  const notices = [...jobNotices, ...unplanned, ...selectionNotices(job, [...unplanned, markdown, reserved].join())];
   const earlier = await earlierChange(job, result);
   const lacking = await missingReads(job, result);
   const denied = lacking === null ? await deniedReads(job, result) : null;
@@ -42,6 +51,7 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
     digest: isComplete(code) ? digest : null,
     release: VERSION,
     deferred: deferredIn(result),
+    marks,
   };
   for (const warning of warnings) job.runner.say(warning.replaceAll('**', ''));
   job.runner.say(await publishPlan(job.forge, job.name, shown));
@@ -50,8 +60,14 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
   if (earlier?.explainsFailure) return EXIT.done;
   if (isComplete(code) && digest === null && !job.command.flags.offline)
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
-  if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest, VERSION);
+  if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown, work);
   return exitOfPlanJob(result);
+}
+
+function marksOf({ runner }: Job, digest: string, work: PlannedWork): string {
+  if ('files' in work) return marksText(digest, work.files, work);
+  runner.say(`Git does not track ${escapeText(work.untracked)}, so the apply job takes this plan only whole.`);
+  return '';
 }
 
 /** `plan` counts a blocked step as a valid result. A passed job would let a change be merged whose apply fails. */
@@ -71,26 +87,28 @@ export async function apply(given: Job): Promise<ExitCode> {
     };
   const selected = await withSelection(given).catch(tellFailure(given));
   const { confirm } = given.flags;
-  const review =
+  // A digest of `--confirm` means that plan and no other.
+  const { digest, plannedBy, marks } =
     confirm === null
       ? await reviewOfMerge(given.forge, given.name, clockOf(given)).catch(tellFailure(selected))
-      : { digest: confirm };
-  const job = { ...selected, ...review };
-  const end = await applyReviewed(job, review.digest).catch(tellFailure(job));
+      : { digest: confirm, plannedBy: undefined, marks: null };
+  const job = { ...selected, digest, plannedBy };
+  const end = await applyReviewed(job, digest, marks).catch(tellFailure(job));
   await tellOutcome(job, end);
   return end.exit;
 }
 
 const ALREADY_APPLIED = 'The plan is no longer the reviewed one, but nothing is left to do. So the job passes.';
+const REST =
+  'The plan is no longer the reviewed one, but the review showed all that is left to do. So the job goes on.';
 
-async function applyReviewed(job: Job, digest: string): Promise<JobEnd> {
+async function applyReviewed(job: Job, digest: string, marks: Marks | null): Promise<JobEnd> {
   requireSameSelection(job, digest);
-  // Only the tip shows that the files are still current. A digest of `--confirm` means that plan and no other.
-  const mayBeApplied = job.selection?.tip != null && job.flags.confirm === null;
-  const onAlreadyApplied = mayBeApplied ? () => job.runner.say(ALREADY_APPLIED) : undefined;
+  const onRest = (hasWrites: boolean) => job.runner.say(hasWrites ? REST : ALREADY_APPLIED);
+  const approval = marks === null ? undefined : { marks, job: runOfJob(job), onRest };
   const successOf = async (report: ApplyReport) =>
-    (await exitOfApplyJob(job, exitOfApply(report), report)) === EXIT.done ? successOfJob(job) : null;
-  const result = await runSelected({ ...job, successOf, onAlreadyApplied }, 'apply', confirming(job, digest));
+    (await exitOfApplyJob(job, exitOfApply(report), report)) === EXIT.done ? runOfJob(job) : null;
+  const result = await runSelected({ ...job, successOf, approval }, 'apply', confirming(job, digest));
   await explainMissingWrites(job, result);
   const deferred = deferredIn(result);
   if (deferred.length > 0)

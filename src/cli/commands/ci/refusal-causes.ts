@@ -9,7 +9,12 @@ import {
   selectedForJob,
   type TipConflict,
 } from '../../../core/documents/stack-selection.ts';
-import { otherReleaseText, progressText, variableListsText } from '../../../core/documents/stale-digest.ts';
+import {
+  otherReleaseText,
+  progressText,
+  uncoveredText,
+  variableListsText,
+} from '../../../core/documents/stale-digest.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { reviewedAt } from '../../../forge/plan-comment.ts';
@@ -133,6 +138,10 @@ function mismatchText(
   const about = (names: readonly string[], text: (list: string) => string) =>
     names.length === 0 ? [] : text(codeList(names, MOST_DETAILS));
   const ofRelease = otherReleaseText(plannedBy, VERSION);
+  const { uncovered } = diagnostics.find((one) => one.uncovered) ?? {};
+  // Another release may hash each write differently.
+  const ofMarks =
+    uncovered && ofRelease === '' ? uncoveredText(uncovered, (names) => codeList(names, MOST_DETAILS)) : '';
   const causes = [
     later,
     about(applied(false), (list) => `Another run has applied ${list} since the review.`),
@@ -161,7 +170,7 @@ function mismatchText(
     return `${word} ${codeList(addresses, MOST_DETAILS)}`;
   });
   return [
-    [plain(ofRelease), refusal, cause, progressText(progress), replaced].flat().filter(Boolean).join(' '),
+    [plain(ofRelease), refusal, ofMarks, cause, progressText(progress), replaced].flat().filter(Boolean).join(' '),
     ...(work.length === 0 ? [] : [`These steps of its plan are not applied: ${work.join('; ')}.`]),
   ];
 }

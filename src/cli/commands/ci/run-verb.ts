@@ -69,14 +69,12 @@ export function runUnshown(
   night?: NightWatch,
 ): Promise<VerbResult> {
   return withAccess(job, async (access, afterFailure) => {
+    const { selection, onWork, successOf, plannedBy, approval } = job;
     const results: CommandResult[] = [];
     const code = await job.runner.run(verb, command, access, {
       take: (one) => results.push(one),
       night,
-      selection: job.selection,
-      successOf: job.successOf,
-      onAlreadyApplied: job.onAlreadyApplied,
-      plannedBy: job.plannedBy,
+      job: { selection, onWork, successOf, plannedBy, approval },
     });
     if (!isComplete(code) && afterFailure !== undefined) job.runner.say(hintText(afterFailure));
     const result = results.at(-1) ?? textOnly(failedText(verb));

@@ -34,7 +34,14 @@ async function openJobs(files = {}, kind: ForgeKind = 'github', selects = true) 
       path,
       action: { kind: 'respond', status, body: { error: { code: status, message } } },
     });
-  return { ...company, job, merged, outcomes, refuse };
+  /** Gives each job of that stack something to write. */
+  const editByHand = (stack: string) =>
+    fetch(`${company.cloud.url}/v1/projects/acme-shop/topics/${stack}`, {
+      method: 'PATCH',
+      headers: { authorization: 'Bearer fake' },
+      body: JSON.stringify({ topic: { labels: { release: 'by-hand' } }, updateMask: 'labels' }),
+    });
+  return { ...company, job, merged, outcomes, refuse, editByHand };
 }
 
 const filesIn = (comment = '') => [...comment.matchAll(/^- <code>(.*)<\/code>$/gm)].map(([, file = '']) => file);
@@ -98,12 +105,12 @@ test.each([
 });
 
 test('the log of a refused repeat names the way on for the jobs that wait for it', async () => {
-  const { cwd, release, job, merged } = await openJobs();
+  const { release, job, merged, editByHand } = await openJobs();
   release('cart.yaml');
   const merge = await merged();
   const repeated = async (environment: string) => {
     expect((await job(environment, merge)).code).toBe(0);
-    rmSync(join(cwd, '.infra/plans'), { recursive: true });
+    await editByHand(`${environment}-cart`);
     return (await job(environment, merge)).output;
   };
   expect(await repeated('dev')).toContain('not applied to prod yet, open a new pull request that touches cart.yaml.');
@@ -111,10 +118,11 @@ test('the log of a refused repeat names the way on for the jobs that wait for it
 });
 
 test('a successful job that is run again, after a later merge or on another machine, posts no failure', async () => {
-  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  const { cwd, release, job, merged, outcomes, checkOut, editByHand } = await openJobs();
   release('cart.yaml');
   const merge = await merged();
   expect((await job('dev', merge)).code).toBe(0);
+  await editByHand('dev-cart');
   checkOut('.infra-latest');
   edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v3');
   const repeated = { code: 5, output: expect.stringContaining('An earlier run of this job has applied') };
@@ -127,10 +135,11 @@ test('a successful job that is run again, after a later merge or on another mach
 });
 
 test('a repeated job whose plan wrote nothing posts no failure', async () => {
-  const { cwd, job, merged, outcomes, checkOut } = await openJobs();
+  const { cwd, job, merged, outcomes, checkOut, editByHand } = await openJobs();
   appendFileSync(join(cwd, 'cart.yaml'), '# Only a comment.\n');
   const merge = await merged();
   expect((await job('dev', merge)).code).toBe(0);
+  await editByHand('dev-cart');
   checkOut('.infra-latest');
   edit(cwd, '.infra-latest/cart.yaml', 'v1', 'v3');
   expect((await job('dev', { ...merge, latest: true })).code).toBe(5);
@@ -145,7 +154,7 @@ test("a shared log gets a job's success in the request that releases its lease",
 });
 
 test('a job that was killed after a step does not pass for a success', async () => {
-  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  const { cwd, release, job, merged, outcomes, checkOut, editByHand } = await openJobs();
   release('cart.yaml');
   release('pay.yaml');
   const merge = await merged();
@@ -154,6 +163,7 @@ test('a job that was killed after a step does not pass for a success', async () 
   const rows = readFileSync(log, 'utf8').split(/(?<=\n)/);
   const lastFact = rows.findLastIndex((row) => row.includes('"type":"provider.fact"'));
   writeFileSync(log, rows.slice(0, lastFact + 1).join(''));
+  await editByHand('prod-cart');
   checkOut('.infra-latest');
   edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v3');
   await job('prod', { ...merge, latest: true });
@@ -359,11 +369,12 @@ test('a step that moves to an earlier environment does not stop the job that mus
 });
 
 test("a later merge does not cover the reader of a stack that this merge's earlier job has applied", async () => {
-  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs({
+  const { cwd, release, job, merged, outcomes, checkOut, editByHand } = await openJobs({
     'infra.yaml': WITH_CORE.replace('[pay.yaml]', '[pay.yaml], needs: [dev-core]'),
     'core.yaml': playbook('core'),
   });
   release('core.yaml');
+  await editByHand('prod-pay');
   const merge = await merged();
   checkOut('.infra-latest');
   edit(cwd, '.infra-latest/pay.yaml', 'v1', 'v3');
@@ -372,7 +383,7 @@ test("a later merge does not cover the reader of a stack that this merge's earli
 });
 
 test('a run of the same digest from before the merge hides no failure', async () => {
-  const { forge, cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  const { forge, cwd, release, job, merged, outcomes, checkOut, editByHand } = await openJobs();
   release('cart.yaml');
   expect((await job('dev', await merged())).code).toBe(0);
   const pull = forge.open();
@@ -383,6 +394,7 @@ test('a run of the same digest from before the merge hides no failure', async ()
     })),
   );
   forge.now = () => new Date(Date.now() + 1000).toISOString();
+  await editByHand('dev-cart');
   checkOut('.infra-latest');
   edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v3');
   await job('dev', { ...forge.merge(pull), latest: true });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { successIn } from '../../../../src/core/log/job-success.ts';
+import { jobThatHas } from '../../../../src/core/log/job-notes.ts';
 import { CONFIG, openCompany, playbook, RULES } from '../../../support/ci/company.ts';
 import { type CiEvent, FORGES } from '../../../support/ci/forge.ts';
 import { openNightsOf, readable } from '../../../support/ci/nights.ts';
@@ -37,7 +37,7 @@ test.each(FORGES)('%s: the jobs pass, and their comments name the open edit', as
     .trimEnd()
     .split('\n')
     .map((row) => JSON.parse(row));
-  expect(rows.flatMap((row) => successIn(row) ?? [])).toHaveLength(2);
+  expect(rows.flatMap((row) => jobThatHas('succeeded', row) ?? [])).toHaveLength(2);
 });
 
 test("a preview's job passes, and its comment names the open edit", async () => {

@@ -45,7 +45,9 @@ test('a comment without its command still names the renamed steps', async () => 
   change('step: topic', 'step: sales');
   const second = forge.open();
   await ci('plan', { name: 'pull_request', pull: second });
-  expect(second.comments[0]?.body).toMatch(/No cloud change.*records 1 renamed step \(sales\)\.\n\nPlanned by infra/s);
+  expect(second.comments[0]?.body).toMatch(
+    /No cloud change.*records 1 renamed step \(sales\)\.\n\n<!--.*-->\n\nPlanned by infra/s,
+  );
 });
 
 test('a wrong flag replaces the comment, so that no older digest stays', async () => {

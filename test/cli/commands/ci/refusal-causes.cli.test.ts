@@ -67,7 +67,7 @@ describe('a later edit of the pipeline', () => {
   });
 
   test('voids a job whose own merge has edited the pipeline', async () => {
-    const job = await waiting(({ write }) => write(TARBALL, 'two'));
+    const job = await waiting(({ write, release }) => [write(TARBALL, 'two'), release('cart.yaml')]);
     job.write(`.infra-latest/${TARBALL}`, 'one');
     expect(await job.run()).toMatchObject(refused(/changed vendor\/infra\.tgz.*own job applies prod-pay, prod-cart/s));
   });
@@ -87,14 +87,14 @@ describe('a plan that is not the reviewed one', () => {
     expect(end.output).toContain('nothing is left to do');
   });
 
-  test('is refused without --latest, with --confirm, and if the tip has other files', async () => {
+  test('with nothing left to do also passes without --latest or after a later edit, but not with --confirm', async () => {
     const job = await overtaken();
-    expect(await job.run('')).toMatchObject(refused(/Another run has applied prod-cart since the review/));
     const digest = /[0-9a-f]{64}/.exec(job.comment())?.[0];
     const flags = `--env prod --prune --changed-from .infra-rules${LATEST}`;
     expect((await job.ci(`apply --name prod --confirm ${digest} -- ${flags}`, job.merge)).code).toBe(5);
+    expect(await job.run('')).toMatchObject({ code: 0, writes: [] });
     edit(job.cwd, '.infra-latest/cart.yaml', 'v2', 'v1');
-    expect(await job.run()).toMatchObject(refused(/A later merge has changed cart\.yaml/));
+    expect(await job.run()).toMatchObject({ code: 0, writes: [] });
   });
 
   test('is refused if it only has a protection to record', async () => {
