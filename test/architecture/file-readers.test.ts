@@ -65,6 +65,7 @@ const UNRECORDED_LOOKS: Readonly<Record<string, readonly [calls: number, why: st
   'src/library/system/package-root.ts': [1, "infra's own files"],
   'src/library/terraform/excluded-states.ts': [1, "Terraform's states"],
   'src/library/terraform/state-files.ts': [4, "Terraform's states"],
+  'src/library/system/code-cache-folder.ts': [6, "infra's own files"],
   'src/library/wiring/field-descriptions.ts': [1, 'a cache, for explain'],
   'src/library/wiring/logs.ts': [1, 'the log'],
   'src/library/wiring/yandex-executable.ts': [3, 'the program yc'],

@@ -1,11 +1,12 @@
 // Node's own compile cache is taken before a file runs, so it lacks nearly every function. This one is taken at the exit.
 import { accessSync, constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
-import { type CodeCacheFolder, codeCacheFolder } from './code-cache-folder.ts';
+import { type CodeCacheFolder, codeCacheFolder } from '../../library/system/code-cache-folder.ts';
 
 const SEAL_BYTES = 4;
 const HEAD = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
@@ -23,7 +24,8 @@ interface Chunk {
  * that is never called costs time too.
  */
 export function useCodeCache(dist: string, command = ''): void {
-  const folder = codeCacheFolder(dist, /^[a-z]+$/.test(command) ? command : 'help');
+  const userOf = () => ({ cwd: process.cwd(), env: process.env, home: homedir(), uid: process.getuid?.() ?? null });
+  const folder = codeCacheFolder(dist, /^[a-z]+$/.test(command) ? command : 'help', userOf);
   const node = crc32(`${process.version} ${process.platform} ${process.arch} ${cachedDataVersionTag()}`);
   const isV8AsAtStart = watchV8();
   const chunks: Chunk[] = [];

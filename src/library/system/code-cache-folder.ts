@@ -1,14 +1,15 @@
 // A cache of compiled code is code: whoever can write it can act with the user's credentials.
 import { accessSync, constants, existsSync, realpathSync, type Stats, statSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { repositoryOf } from '../../eventlog/file/git.ts';
-import { cacheFolder, isInCi } from '../../library/system/system.ts';
 import { isInside } from '../../playbook/files/globs.ts';
+import { cacheFolder, isInCi, type System } from './system.ts';
 
 const OTHERS_WRITE = 0o022;
 /** In such a folder, as in /tmp, nobody can rename or delete what belongs to another user. */
 const STICKY = 0o1000;
+
+type User = Pick<System, 'cwd' | 'env' | 'home' | 'uid'>;
 
 export interface CodeCacheFolder {
   readonly path: string;
@@ -17,22 +18,23 @@ export interface CodeCacheFolder {
 }
 
 /** The cache lies beside the code, under the same permissions. Only a user who can't write there has one elsewhere. */
-export function codeCacheFolder(dist: string, command: string): CodeCacheFolder {
+export function codeCacheFolder(dist: string, command: string, userOf: () => User): CodeCacheFolder {
   const beside = join(dist, 'cache', command);
-  const own = isWritable(nearestExisting(beside)) ? null : usersFolder(command);
+  const own = isWritable(nearestExisting(beside)) ? null : usersFolder(command, userOf);
   return own === null ? { path: beside, mode: 0o755 } : { path: own, mode: 0o700 };
 }
 
 /** Null if anybody else may have written there: another job, a repository, or another user. */
-function usersFolder(command: string): string | null {
-  if (isInCi(process.env)) return null;
+function usersFolder(command: string, userOf: () => User): string | null {
   try {
-    const wanted = join(cacheFolder({ env: process.env, home: homedir() }), 'code', command);
+    const user = userOf();
+    if (isInCi(user.env)) return null;
+    const wanted = join(cacheFolder(user), 'code', command);
     const existing = nearestExisting(wanted);
     const real = realpathSync(existing);
     const folder = join(real, relative(existing, wanted));
-    const isInProject = repositoryOf(real) !== null || isInside(folder, process.cwd());
-    return isInProject || !isOnlyUsers(real) ? null : folder;
+    const isInProject = repositoryOf(real) !== null || isInside(folder, user.cwd);
+    return isInProject || !isOnlyUsers(real, user.uid) ? null : folder;
   } catch {
     // The user has no home, or the current folder is gone.
     return null;
@@ -40,8 +42,7 @@ function usersFolder(command: string): string | null {
 }
 
 /** Whether only the user and root can write in the folder, or put another one in its place. */
-function isOnlyUsers(folder: string): boolean {
-  const user = process.getuid?.();
+function isOnlyUsers(folder: string, user: number | null): boolean {
   const isClosed = ({ mode }: Stats) => (mode & OTHERS_WRITE) === 0;
   const guardsEntries = (stats: Stats) => [user, 0].includes(stats.uid) && (isClosed(stats) || stats.mode & STICKY);
   const own = statSync(folder);
