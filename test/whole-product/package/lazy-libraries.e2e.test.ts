@@ -80,3 +80,13 @@ test('a run without policies loads no CEL', async () => {
   expect(await chunksWith()).toEqual([]);
   expect(await chunksWith('--policy', 'infra/baseline')).toContain('policy');
 });
+
+test('a plan that prunes loads no kinds of a cloud that neither its playbook nor the log has', async () => {
+  const cwd = temporaryFolder();
+  const step = '  - { step: news, action: google.pubsub.topics.ensure, input: { project: acme-web, name: news } }\n';
+  writeFileSync(join(cwd, 'p.yaml'), `apiVersion: infra/v1\nmetadata: { name: p }\nworkflow:\n${step}`);
+  writeFileSync(join(cwd, 'list.cjs'), LIST_FILES);
+  const argv = ['plan', 'p.yaml', '--offline', '--prune', '--stack', 'web'];
+  expect((await infra(argv, { cwd, env: { NODE_OPTIONS: '-r ./list.cjs' } })).code).toBe(0);
+  expect(readFileSync(join(cwd, 'loaded'), 'utf8')).not.toMatch(/\bcatalogue\.cjs/);
+});
