@@ -2,9 +2,9 @@
 
 import { sentence } from '../core/command-hints.ts';
 import { diagnostic, shortList } from '../core/diagnostics.ts';
-import type { Approval, Marks, Uncovered, Work } from '../core/documents/approval.ts';
+import type { Approval, Marks, Work } from '../core/documents/approval.ts';
 import { hasChanges } from '../core/documents/plan.ts';
-import { uncoveredText } from '../core/documents/stale-digest.ts';
+import { uncoveredText, type WhyUncovered } from '../core/documents/stale-digest.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import type { Planning } from '../plan/context.ts';
 import { compareWithReview } from '../plan/digest/compare-with-reviewed.ts';
@@ -50,7 +50,8 @@ export async function checkApproval(
   byDigest: NotApplied | null,
 ): Promise<Covered | NotApplied> {
   const work = workOf(live.planning, live.planned);
-  if (byDigest !== null && !canJudge(approval, live.planned, work)) return byDigest;
+  if (byDigest !== null && !canJudge(approval, live.planned, work))
+    return approval.marks.areUnknown ? explained(byDigest, 'no_marks') : byDigest;
   const recorded = await recordedByOthers(approval, live, work);
   if (byDigest === null) return recorded.length > 0 ? repeated(recorded) : { kind: 'whole' };
   const resumed = resumedWrites(approval.marks, live);
@@ -86,11 +87,13 @@ function resumedWrites(marks: Marks, { request, planned, begun }: LivePlan) {
 
 function repeated(recorded: readonly string[]): NotApplied {
   const hint = 'Plan again, review what differs, and confirm the new digest.';
-  const stale = diagnostic('DIGEST_STALE', 'The plan would repeat a write. Nothing was sent.', { hint });
+  const stale = diagnostic('DIGEST_STALE', 'The plan would repeat a write that has been undone. Nothing was sent.', {
+    hint,
+  });
   return explained(refusal([stale]), { hasOtherFiles: false, unreviewed: [], recorded, missing: [] });
 }
 
-function explained(refused: NotApplied, uncovered: Uncovered | 'no_tip'): NotApplied {
+function explained(refused: NotApplied, uncovered: WhyUncovered): NotApplied {
   const diagnostics = refused.diagnostics.map((one) =>
     one.code === 'DIGEST_STALE'
       ? { ...one, detail: sentence`${one.detail} ${uncoveredText(uncovered, shortList)}`, uncovered }

@@ -137,7 +137,7 @@ test('other code only asks for a digest, or has a reviewed plan compared', () =>
   const outside = IMPORTS.filter(({ file }) => !file.startsWith(folder) && !file.startsWith('src/emulator/'));
   const entered = new Set(outside.map(({ target }) => target).filter((target) => target.startsWith(folder)));
   expect([...entered].sort()).toEqual(
-    ['compare-with-reviewed.ts', 'digest-input.ts', 'plan-as-confirmed.ts'].map((file) => folder + file),
+    ['compare-with-reviewed.ts', 'digest-input.ts', 'plan-as-confirmed.ts', 'work.ts'].map((file) => folder + file),
   );
 });
 

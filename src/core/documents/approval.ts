@@ -2,6 +2,7 @@
 // plan's files, and a mark for each write. All are salted with the digest, so they count for no other plan.
 import { hash } from 'node:crypto';
 import type { JobRun } from '../log/job-notes.ts';
+import type { Uncovered } from './stale-digest.ts';
 
 /** A step that writes or records, or an output that is published or withdrawn. */
 export interface MarkedWrite {
@@ -15,6 +16,8 @@ export interface MarkedWrite {
 interface Write extends MarkedWrite {
   /** The run that last recorded its resource, or empty if none has. Null if the plan does not know the resource yet. */
   readonly lastRun: string | null;
+  /** It only undoes drift. Any other write changes what the log has, so only a run can do it. */
+  readonly isRepair: boolean;
 }
 
 /** A live plan, as an approval sees it. */
@@ -22,8 +25,8 @@ export interface Work {
   readonly writes: readonly Write[];
   /** It has no write, and records no step's new name or dependency either. */
   readonly isIdle: boolean;
-  /** The keys of the writes that it finds done. A held or skipped step is neither among these nor among the `writes`. */
-  done(): readonly string[];
+  /** The writes in which it finds nothing to change. A held or skipped step is neither among these nor among the `writes`. */
+  done(): readonly Pick<Write, 'key' | 'lastRun'>[];
   /** By key, the addresses that may name a write which is neither. */
   names(): ReadonlyMap<string, string>;
 }
@@ -40,29 +43,18 @@ export interface Approval {
   onRest(hasWrites: boolean): void;
 }
 
-/** How a live plan differs from what an approval covers. Each list has addresses. */
-export interface Uncovered {
-  readonly hasOtherFiles: boolean;
-  /** The writes that the review did not show like this. */
-  readonly unreviewed: readonly string[];
-  /** The writes whose resources a run has recorded since the review. */
-  readonly recorded: readonly string[];
-  /** The reviewed writes that are neither planned nor done. Null stands for one whose step the job does not know. */
-  readonly missing: readonly (string | null)[];
-}
-
 /** In characters of base64. Only `files` and `entry` must withstand a search for a second input. */
-const WIDTHS = { files: 16, key: 5, entry: 10, lastRun: 3 } as const;
+const WIDTHS = { files: 16, key: 5, entry: 10, lastRun: 4 } as const;
 const MARK = new RegExp(`(.{${WIDTHS.key}})(.{${WIDTHS.entry}})(.{${WIDTHS.lastRun}})`, 'g');
 
-function short(digest: string, part: keyof typeof WIDTHS, ...values: readonly (string | null)[]): string {
+function short(digest: string, part: keyof typeof WIDTHS, ...values: readonly unknown[]): string {
   return hash('sha256', JSON.stringify([digest, part, ...values]), 'base64').slice(0, WIDTHS[part]);
 }
 
 /** The text that a comment carries. `files` is the hash of the plan's files. */
 export function marksText(digest: string, files: string, { writes }: Work): string {
-  const markOf = ({ key, entry, lastRun }: Write) =>
-    short(digest, 'key', key) + short(digest, 'entry', entry) + short(digest, 'lastRun', key, lastRun);
+  const markOf = ({ key, entry, lastRun, isRepair }: Write) =>
+    short(digest, 'key', key) + short(digest, 'entry', entry) + short(digest, 'lastRun', key, lastRun, isRepair);
   return short(digest, 'files', files) + writes.map(markOf).join('');
 }
 
@@ -95,9 +87,8 @@ export class Marks {
   /** The addresses of the writes whose resources the review had, and a run has recorded since. */
   recordedSince({ writes }: Work): readonly string[] {
     return writes.flatMap(({ address, key, lastRun }) => {
-      const reviewed = this.#lastRuns.get(this.#hashOf(key));
-      const isSame = (run: string | null) => short(this.#digest, 'lastRun', key, run) === reviewed;
-      return reviewed === undefined || isSame(lastRun) || isSame(null) ? [] : address;
+      const isAsReviewed = [lastRun, null].some((run) => this.#had(key, run, true) || this.#had(key, run, false));
+      return isAsReviewed || !this.#lastRuns.has(this.#hashOf(key)) ? [] : address;
     });
   }
 
@@ -120,11 +111,19 @@ export class Marks {
   #missing(work: Work, present: readonly MarkedWrite[]): Uncovered['missing'] {
     const missing = new Set(this.#lastRuns.keys());
     for (const { key } of present) missing.delete(this.#hashOf(key));
-    // Both lists have each resource of the log.
-    if (missing.size > 0) for (const key of work.done()) missing.delete(this.#hashOf(key));
+    // `done` and `names` have each resource of the log.
+    for (const { key, lastRun } of missing.size > 0 ? work.done() : []) {
+      // The step had an edit that no run has applied. So a value from outside the files has gone back, such as an output.
+      const isWithdrawn = lastRun !== null && this.#had(key, lastRun, false);
+      if (work.isIdle || !isWithdrawn) missing.delete(this.#hashOf(key));
+    }
     if (missing.size === 0) return [];
     const names = new Map([...work.names()].map(([key, address]) => [this.#hashOf(key), address]));
     return [...missing].map((key) => names.get(key) ?? null);
+  }
+
+  #had(key: string, lastRun: string | null, isRepair: boolean): boolean {
+    return this.#lastRuns.get(this.#hashOf(key)) === short(this.#digest, 'lastRun', key, lastRun, isRepair);
   }
 
   #hashOf(key: string): string {

@@ -1,5 +1,4 @@
 // The things that every refusal of a stale digest tells, in the terminal and on a pull request.
-import type { Uncovered } from './approval.ts';
 
 /** The release of infra that made a plan. Null if the stored plan or the comment names none. */
 export type PlannedBy = string | null;
@@ -34,10 +33,28 @@ export function progressText(progress: Progress | null): string {
   return `An earlier apply of this plan has done ${total === null ? steps : `${done} of its ${steps}`}.`;
 }
 
-/** Why the marks of a comment don't cover a plan. `no_tip`: they would, if the job had `--latest`. */
-export function uncoveredText(uncovered: Uncovered | 'no_tip', list: (names: readonly string[]) => string): string {
-  if (uncovered === 'no_tip')
-    return 'The review showed all that is left to do, but only a job with --latest applies such a rest.';
+/** How a live plan differs from what the marks of its comment cover. Each list has addresses. */
+export interface Uncovered {
+  readonly hasOtherFiles: boolean;
+  /** The writes that the review did not show like this. */
+  readonly unreviewed: readonly string[];
+  /** The writes whose resources a run has recorded since the review. */
+  readonly recorded: readonly string[];
+  /** The reviewed writes that are neither planned nor done. Null stands for one whose step the job does not know. */
+  readonly missing: readonly (string | null)[];
+}
+
+/** Why an approval does not cover a plan of another digest. */
+export type WhyUncovered = Uncovered | keyof typeof NO_REST;
+
+const NO_REST = {
+  no_tip: 'The review showed all that is left to do, but only a job with --latest applies such a rest.',
+  no_marks:
+    "The job takes the reviewed plan only whole, because git does not track one of its files. The plan job's log has that file.",
+} as const;
+
+export function uncoveredText(uncovered: WhyUncovered, list: (names: readonly string[]) => string): string {
+  if (typeof uncovered === 'string') return NO_REST[uncovered];
   const { hasOtherFiles, unreviewed, recorded, missing } = uncovered;
   const named = missing.filter((address) => address !== null);
   const unnamed = missing.length - named.length;
@@ -45,9 +62,9 @@ export function uncoveredText(uncovered: Uncovered | 'no_tip', list: (names: rea
     hasOtherFiles && 'The playbooks, or files that they read, are not the reviewed ones.',
     unreviewed.length > 0 && `The review did not show today's change of ${list(unreviewed)}.`,
     recorded.length > 0 &&
-      `Since the review, another run has written ${list(recorded)}, which this plan would write again.`,
+      `Since the review, another run has written ${list(recorded)}. If that is an older merge's job that has failed, run it again, and then this one.`,
     named.length > 0 && `The reviewed change of ${list(named)} is neither planned nor done.`,
-    unnamed > 0 && `The playbooks no longer have ${unnamed} of the reviewed changes.`,
+    unnamed > 0 && `The playbooks no longer have the steps of ${unnamed} of the reviewed changes.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -1,11 +1,13 @@
 // Divides a plan into the writes that need an approval, and those that are done.
+
 import type { MarkedWrite, Work } from '../../core/documents/approval.ts';
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
 import { saysGone } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
-import { digestOf, lazily } from '../../core/values/value.ts';
+import { digestOf, jsonEquals, lazily } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import type { PlanRun } from '../plan-run.ts';
+import type { StepRun } from '../step-run.ts';
 
 const IDLE: ReadonlySet<unknown> = new Set(['held', 'skipped', 'read']);
 
@@ -14,8 +16,14 @@ function isWrite({ change, record }: DigestEntry): boolean {
   return !IDLE.has(change) && (change !== 'none' || record !== null);
 }
 
+/** The log has no secret's value, so it can't tell that of a step with a secret. */
+function isRepair(entry: DigestEntry, run: StepRun | undefined): boolean {
+  if (run === undefined || run.item.step.secrets?.size || !['create', 'update'].includes(run.change)) return false;
+  return jsonEquals(run.recorded, entry['desired']);
+}
+
 /** The key of a prune that sends nothing, and only ends or offers a claim. */
-const release = (urn: string) => `release of ${urn}`;
+const release = (urn: string) => `release:${urn}`;
 /** A stack's outputs follow from its files and steps, so one that a plan leaves alone is done. */
 const outputsOf = (stack: string) => `${stack}:outputs`;
 
@@ -38,10 +46,18 @@ export function workOf({ ownership, prepared }: Planning, { plan, steps, digestI
   const ended = lazily(() => new Map([...tombstones].map(([urn, fact]) => [ownership.keyOf(urn), fact])));
   const lastRunOf = (urn: string) =>
     String(ownership.entryOf(urn)?.lastExecutionId ?? ended().get(ownership.keyOf(urn))?.execution_id ?? '');
-  const writes = writesIn(digestInput).map((write) => {
-    const urn = steps.get(write.address)?.urn ?? null;
-    return { ...write, lastRun: urn === null ? null : lastRunOf(urn) };
-  });
+  const withRun = (key: string, address = key) => {
+    const urn = steps.get(address)?.urn ?? null;
+    return { key, lastRun: urn === null ? null : lastRunOf(urn) };
+  };
+  const repairs = new Set(
+    digestInput.steps.flatMap((one) => (isRepair(one, steps.get(one.address)) ? one.address : [])),
+  );
+  const writes = writesIn(digestInput).map((write) => ({
+    ...write,
+    ...withRun(write.key, write.address),
+    isRepair: repairs.has(write.address),
+  }));
   const urns = () => [...owned.keys(), ...tombstones.keys()];
   // A prune also leaves the plan if its resource is forgotten, or if pruning is off. So only the log tells that it is done.
   const done = () => {
@@ -51,7 +67,7 @@ export function workOf({ ownership, prepared }: Planning, { plan, steps, digestI
       ...digestInput.steps.flatMap((entry) => (entry['change'] === 'none' && !isWrite(entry) ? entry.address : [])),
       ...[...tombstones].flatMap(([urn, fact]) => (saysGone(fact) && !owned.has(urn) && !left.has(urn) ? urn : [])),
       ...urns().flatMap((urn) => (left.has(urn) ? [] : release(urn))),
-    ];
+    ].map((key) => withRun(key));
   };
   const names = () =>
     new Map([

@@ -19,7 +19,7 @@ import { appliedIn, failedText, isComplete, type VerbResult } from './run-verb.t
 import { unplannedNotices } from './unplanned-files.ts';
 
 /** A long plan gives way to marks of up to so many characters, which is enough for 500 writes. */
-const MARKS_ROOM = 9100;
+const MARKS_ROOM = 9600;
 
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
 export async function plan(given: Job, jobNotices: readonly string[] = []): Promise<ExitCode> {

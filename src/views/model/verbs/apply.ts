@@ -428,6 +428,8 @@ function continuation(report: ApplyReport, options: ApplyOptions): readonly Next
     if (digest === null) return uncertain;
     if (way === 'new_plan') return [planAgain(FIX_AND_PLAN), ...uncertain];
     if (steps.some(hasFailedDeploy)) return [planAgain(FIX_DEPLOY), ...uncertain];
+    if (report.isRest)
+      return [{ label: 'To go on with the remaining steps, run the job again.', lines: [] }, ...uncertain];
     const command = `${options.applyCommand} --confirm ${digest}`;
     return [
       { label: 'To go on with the remaining steps, if nothing else has changed:', lines: [{ command }] },

@@ -85,6 +85,12 @@ const overtaken = (start: string, own: Edit, other: Edit) => async () => {
   return apply(merge(branch));
 };
 
+const relabel = (byHand: Team['byHand'], release: string) =>
+  byHand('PATCH', 'pubsub', 'v1/projects/acme-shop/topics/cart', {
+    topic: { labels: { release } },
+    updateMask: 'labels',
+  });
+
 const APPLIED: Record<string, () => Promise<End>> = {
   'an older merge updates': after('', RELEASE),
   'an older merge leaves nothing to do': after('', RELEASE, put('README.md', 'More.')),
@@ -112,6 +118,15 @@ const APPLIED: Record<string, () => Promise<End>> = {
     add('pay.yaml', topic('moved'))(drop('cart.yaml', topic('moved'))(files)),
   ),
   'an older merge leaves a prune held': after(VAULT, (files) => RELEASE(drop('cart.yaml', VAULT)(files))),
+  'somebody takes back by hand the drift that the review repairs': async () => {
+    const { merging, apply, byHand } = await openTeam();
+    await relabel(byHand, 'by-hand');
+    const branch = await merging(HOTFIX);
+    await relabel(byHand, 'v1');
+    const end = await apply(branch);
+    expect(end.writes).toEqual([expect.stringContaining('topics/pay')]);
+    return end;
+  },
   'a person has applied everything, and the job has no --latest': async () => {
     const { merging, apply, machine } = await openTeam();
     const branch = await merging(HOTFIX);
@@ -159,7 +174,7 @@ const APPLIED: Record<string, () => Promise<End>> = {
     cloud.addFault({ method: 'POST', path: 'serviceId=web', action: DENIED });
     const failed = await apply(second);
     expect(failed.writes).toContainEqual(expect.stringMatching(/^DELETE .*worker/));
-    expect(failed.code).not.toBe(0);
+    expect(failed.output).toContain('To go on with the remaining steps, run the job again.');
     cloud.clearFaults();
     return apply(second);
   },
@@ -183,6 +198,31 @@ const REFUSED: Record<string, () => Promise<End>> = {
     swap('cart.yaml', 'value: new', 'value: old'),
     drop('cart.yaml', topic('old')),
   ),
+  'a revocation without the move to a secret whose name looks like a password': halved(
+    grant('ann') +
+      service('web', '{ name: KEY, valueSource: { secretKeyRef: { secret: auth0-secret, version: "1" } } }'),
+    swap('cart.yaml', 'auth0-secret', 'auth0-secret-v2'),
+    swap('cart.yaml', 'auth0-secret-v2', 'auth0-secret'),
+    drop('cart.yaml', grant('ann')),
+  ),
+  'a prune without the edit of a password that is written out': halved(
+    topic('old') + service('web', '{ name: DB_PASSWORD, value: first-made-up }'),
+    swap('cart.yaml', 'first-made-up', 'other-made-up'),
+    swap('cart.yaml', 'other-made-up', 'first-made-up'),
+    drop('cart.yaml', topic('old')),
+  ),
+  'a prune without the move of its traffic, which a lookup has taken back': async () => {
+    const lookup = step('lookup', 'pubsub.topics.describe', 'name: cart');
+    const web = service('web', '{ name: TOPIC, value: "{{ steps.lookup.resource.labels.release }}" }');
+    const { merging, passing, apply, byHand } = await openTeam('', { words: '--stack pay' });
+    await passing(await merging(add('pay.yaml', lookup + web + topic('old'))));
+    await relabel(byHand, 'v2');
+    const branch = await merging(drop('pay.yaml', topic('old')));
+    await relabel(byHand, 'v1');
+    const end = await apply(branch);
+    expect(end.output).toContain('The reviewed change of web is neither planned nor done.');
+    return end;
+  },
   'half of a rotation': halved(
     DATABASE + secret('vault') + SHARED_WORD + user('env.DB_PASSWORD', 'revision: 1, '),
     swap('cart.yaml', 'word, revision: 1', 'word, revision: 2'),

@@ -73,7 +73,7 @@ test.each<[string, (word: string) => { edits: ReturnType<typeof add>[]; words?: 
     [env['DB_PASSWORD'], options.words] = [word, words];
     found.push(marksOf(await open(...edits)));
   }
-  expect(found).toEqual([expect.stringMatching(/^.{34}$/), found[0]]);
+  expect(found).toEqual([expect.stringMatching(/^.{35}$/), found[0]]);
 });
 
 test("the host beside a URL's password counts among the files", async () => {
@@ -112,6 +112,7 @@ test.each(Object.entries(UNTRACKED))('a plan gets no marks if git does not track
   expect(second.planned).toContain('Git does not track made.yaml');
   await passing(first);
   expect(await apply(second)).toMatchObject({ code: 5, writes: [] });
+  expect(second.pull.comments[1]?.body).toContain('git does not track one of its files');
   await passing(await merging(put('README.md', 'More.')));
   expect(await passing(second)).toEqual([]);
 });
