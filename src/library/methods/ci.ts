@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { failure } from '../../core/diagnostics.ts';
+import { failure, nullIfExpected } from '../../core/diagnostics.ts';
 import type {
   ComparedStack,
   SelectionReason,
@@ -19,7 +19,6 @@ import {
   type Checkout,
   callIn,
   firstDifference,
-  nullIfExpected,
   ONLY_LISTED,
   otherCheckout,
   readCheckout,

@@ -1,6 +1,6 @@
 // The files that an approval covers. A job applies a rest of the reviewed plan only from the same ones.
 
-import { dirname, relative, resolve, sep } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import type { PlannedWork, Work } from '../../core/documents/approval.ts';
 import { secretsWrittenIn } from '../../core/secrets/secret-forms.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
@@ -9,6 +9,7 @@ import { once, sha256Hex } from '../../core/values/value.ts';
 import { repositoryOf, trackedIn } from '../../eventlog/file/git.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { filesOnDisk } from '../../playbook/files/files-on-disk.ts';
+import { isInPackage } from '../../playbook/files/globs.ts';
 import { readTextFile } from '../../playbook/files/playbook-files.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
@@ -61,7 +62,7 @@ async function untrackedFile({ host, loaded: { fullSource, config } }: Run): Pro
   for (const path of new Set([...playbooks, ...filesOnDisk(fullSource, host.cwd), config.file ?? []].flat())) {
     const real = realPathOf(path);
     const [name, root] = [relative(realPathOf(host.cwd), real), repositoryOf(dirname(real))];
-    if (name.split(sep).includes('node_modules')) continue;
+    if (isInPackage(name)) continue;
     if (root === null || !(await tracked(root)).has(relative(root, real))) return name;
   }
   return null;

@@ -3,6 +3,7 @@ import {
   isJsonObject,
   isKnown,
   isUnknown,
+  mapMembers,
   type Reference,
   resolveValue,
   type Unknown,
@@ -40,7 +41,7 @@ export function withPlaceholders(
     if (Array.isArray(value) && Array.isArray(written))
       return value.map((item, index) => restore(item, written[index]));
     if (isUnknown(value) || !isJsonObject(value) || !isJsonObject(written)) return value;
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, restore(item, written[key])]));
+    return mapMembers(value, (item, key) => restore(item, written[key]));
   };
   const isNew = run.live === null || run.change === 'replace';
   const changing = Object.entries(fields).filter(([field]) => isNew || field in run.diff);

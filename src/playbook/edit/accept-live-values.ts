@@ -1,6 +1,6 @@
 // Edits a playbook's files so that its steps declare the live values. Each edit is proved by loading the result.
 
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import { distinctBy } from '../../core/distinct.ts';
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
@@ -10,6 +10,7 @@ import type { Step } from '../../core/steps/step.ts';
 import { holdsHiddenSetting } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
 import { DATA_ENDING } from '../files/data-files.ts';
+import { isInPackage } from '../files/globs.ts';
 import { isObjectPath, type PlanSource } from '../files/playbook-files.ts';
 import { SHELL_PIPE } from '../files/read-bytes.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
@@ -209,8 +210,4 @@ export function editableFiles({ files, workloads }: PlanSource, cwd: string): re
     isObjectPath(path) || SHELL_PIPE.test(fullPath) ? [] : { path, fullPath, text },
   );
   return distinctBy(onDisk, ({ path }) => path);
-}
-
-function isInPackage(path: string): boolean {
-  return path.split(sep).includes('node_modules');
 }

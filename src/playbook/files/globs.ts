@@ -95,3 +95,7 @@ export function isInside(path: string, folder: string): boolean {
   const way = relative(folder, path);
   return way !== '' && way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
 }
+
+export function isInPackage(path: string): boolean {
+  return path.split(sep).includes('node_modules');
+}

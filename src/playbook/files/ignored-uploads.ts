@@ -1,7 +1,7 @@
 // Finds the files that a fileset would upload although git ignores them. Such a file is often a key.
 
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { nullIfExpected } from '../../core/diagnostics.ts';
 import type { IgnoredFile } from '../../core/steps/local-files.ts';
 import type { FilesetSpec } from '../syntax/value-types.ts';
 import { realPathOf } from './allowed-paths.ts';
@@ -93,14 +93,9 @@ function gitignoresIn(folders: readonly string[]): Promise<readonly RulesAt[]> {
 /** Like git, it does without a file that it can't read. */
 async function excludesOf(folder: string, git: GitQuestions): Promise<readonly RulesAt[]> {
   // No commit has these files, so they make no difference between two checkouts.
-  const read = (path: string) => readRecorder.exit(() => readGitRules(path).catch(nullIfUnreadable));
+  const read = (path: string) => readRecorder.exit(() => readGitRules(path).catch(nullIfExpected));
   const found = await Promise.all((await git.excludeFilesOf(folder)).map(read));
   return found.flatMap((rules) => (rules === null ? [] : { folder, rules }));
-}
-
-function nullIfUnreadable(error: unknown): null {
-  if (error instanceof DiagnosticError) return null;
-  throw error;
 }
 
 /** As in git, the innermost file that has a rule for a path decides, and no rule takes a file out of an ignored folder. */
@@ -129,7 +124,7 @@ function names(glob: string, key: string, top: string): boolean {
 async function fileThatIgnores(refused: readonly string[], files: readonly string[], upload: Upload) {
   const unwanted = new Set(refused);
   for (const file of files) {
-    const ignores = await readIgnoreFile(file, upload).catch(nullIfUnreadable);
+    const ignores = await readIgnoreFile(file, upload).catch(nullIfExpected);
     if (ignores !== null && upload.keys.every((key) => ignores(key) === unwanted.has(key))) return file;
   }
   return null;

@@ -1,7 +1,8 @@
 // The files of a run: read from disk, and parsed.
+
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { DiagnosticError, failure } from '../../core/diagnostics.ts';
+import { failure, nullIfExpected } from '../../core/diagnostics.ts';
 import { decodeText, NOT_TEXT } from '../../core/text/text-encoding.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
@@ -110,10 +111,5 @@ export function mentions({ files, sets, workloads }: PlanSource, word: string): 
 
 /** Null where `readNonEmptyFile` refuses the file. */
 export async function textIfReadable(fullPath: string): Promise<string | null> {
-  try {
-    return (await readNonEmptyFile(fullPath, fullPath)).text;
-  } catch (error) {
-    if (error instanceof DiagnosticError) return null;
-    throw error;
-  }
+  return await readNonEmptyFile(fullPath, fullPath).then(({ text }) => text, nullIfExpected);
 }

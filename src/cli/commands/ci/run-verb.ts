@@ -1,4 +1,4 @@
-import { appendFile, mkdtemp, rm } from 'node:fs/promises';
+import { appendFile, mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hintText } from '../../../core/command-hints.ts';
@@ -89,27 +89,17 @@ export async function withAccess<Result>(
 ): Promise<Result> {
   const { env } = job.host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
-  const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
-  try {
-    const access = job.command.flags.untrusted ? NO_SIGN_IN : await signIn(job, folder);
-    return await use(
-      { env: { ...omit(env, JOB_TOKENS), ...access.env }, jobTokens: access.tokens },
-      access.afterFailure,
-    );
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await using folder = await mkdtempDisposable(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
+  const access = job.command.flags.untrusted ? NO_SIGN_IN : await signIn(job, folder.path);
+  return await use({ env: { ...omit(env, JOB_TOKENS), ...access.env }, jobTokens: access.tokens }, access.afterFailure);
 }
 
 async function signIn(job: JobRequest, folder: string): Promise<JobAccess> {
   const { env } = job.host;
-  const [http, clock] = [new HttpClient({}, readProxy(env)), clockOf(job)];
-  try {
-    const identity = jobIdentity(env, http, clock);
-    return identity === null ? NO_SIGN_IN : await signInJob({ identity, env, folder, http, wait: clock.wait });
-  } finally {
-    await http.close();
-  }
+  await using http = new HttpClient({}, readProxy(env));
+  const clock = clockOf(job);
+  const identity = jobIdentity(env, http, clock);
+  return identity === null ? NO_SIGN_IN : await signInJob({ identity, env, folder, http, wait: clock.wait });
 }
 
 /** Null if the command has ended before it could write. */

@@ -2,7 +2,7 @@
 // declare the same for all that the plan would write, and for all that those writes use. Nothing here sends a request.
 import { dirname, resolve } from 'node:path';
 import { sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, nullIfExpected, shortList } from '../../../core/diagnostics.ts';
 import { hasWork, isPending } from '../../../core/documents/plan.ts';
 import { filesSelecting, selectedForJob, stacksInConflict } from '../../../core/documents/stack-selection.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
@@ -19,7 +19,7 @@ import { declaredLater, usedLater } from './declared-later.ts';
 import { type LateJob, type Objection, ofStack, stackOfRun, unloaded, withComingOutputs } from './late-plan.ts';
 import { OfflineCheckout } from './offline-steps.ts';
 import { changedRemovals, changedSteps } from './outdated-steps.ts';
-import { firstDifference, nullIfExpected, otherCheckout, readStack } from './read-checkout.ts';
+import { firstDifference, otherCheckout, readStack } from './read-checkout.ts';
 
 /** The first check that objects decides. */
 const CHECKS: readonly ((job: LateJob) => Promise<readonly Objection[]>)[] = [

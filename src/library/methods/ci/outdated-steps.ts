@@ -1,5 +1,5 @@
 import { shortList } from '../../../core/diagnostics.ts';
-import { claimsOn, stackName } from '../../../core/log/fold.ts';
+import { allClaims, stackName } from '../../../core/log/fold.ts';
 import { isUnreadAddress } from '../../../core/steps/needed-outputs.ts';
 import { flattened, NO_SOURCES, type Sources } from '../../../core/steps/result-sources.ts';
 import { addressInStack, localAddress, playbooksIn } from '../../../core/steps/step.ts';
@@ -101,7 +101,7 @@ async function stepsReadBy(job: LateJob, item: PreparedStep, run: StepRun | unde
   const read = { declaration, desired: run?.desired ?? declaration.desired };
   const ofJob = stacksOfPlaybooks([prepared.playbook], prepared.options);
   const found: StepAt[] = [];
-  for (const claim of [...ownership.model.owned.values()].flatMap(claimsOn)) {
+  for (const claim of allClaims(ownership.model)) {
     const written = claim.provider === spec.provider ? ownership.declarationOf(claim) : null;
     if (written === null) continue;
     const update = {

@@ -1,7 +1,8 @@
 // Loads each stack of one checkout offline, and keeps what it has read.
+
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, throwErrors } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnosticsOf, failure, nullIfExpected, throwErrors } from '../../../core/diagnostics.ts';
 import type { StackDifference } from '../../../core/documents/stack-selection.ts';
 import { compareText } from '../../../core/graph.ts';
 import type { StackRow } from '../../../core/log/stack-rows.ts';
@@ -26,7 +27,7 @@ import { ConfigFile } from '../../../playbook/config/config-file.ts';
 import { CONFIG_NAME, PROJECT_KEYS } from '../../../playbook/config/project.ts';
 import { orderOfStacks, pipelineStacks, stacksNeeding } from '../../../playbook/config/stacks.ts';
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
-import { isInside } from '../../../playbook/files/globs.ts';
+import { isInPackage, isInside } from '../../../playbook/files/globs.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
 import { readBytes } from '../../../playbook/files/read-bytes.ts';
 import { type ReadRecorder, readRecorder } from '../../../playbook/files/read-recorder.ts';
@@ -232,7 +233,7 @@ function ownModules({ fullSource }: LoadedPlaybook, root: string): readonly stri
     Object.values(modules).flatMap(({ path, home }) => (home === null ? [] : resolve(dirname(fullPath), path))),
   );
   const inCheckout = [...new Set(paths)].filter((path) => isInside(path, root)).map((path) => relative(root, path));
-  return inCheckout.filter((path) => !isInstalled(path)).map(withSlashes);
+  return inCheckout.filter((path) => !isInPackage(path)).map(withSlashes);
 }
 
 /** An edited file comes first, because it may be why another is read. A failed load has not come to all its files. */
@@ -249,12 +250,6 @@ export function firstDifference(before: FileStates, after: FileStates, isWhole: 
     first('removed', before, (path) => !after.has(path)) ??
     first('changed', after, (path) => before.get(path) !== after.get(path))
   );
-}
-
-/** Rethrows a bug. */
-export function nullIfExpected(error: unknown): null {
-  if (error instanceof DiagnosticError) return null;
-  throw error;
 }
 
 /**
@@ -341,7 +336,7 @@ export class Recording implements ReadRecorder {
     const target = realPathOf(installed);
     const owner = [this.#root, this.#jobFolder].find((checkout) => isInside(target, checkout));
     const inCheckout = owner === undefined ? null : relative(owner, target);
-    if (inCheckout !== null && !isInstalled(inCheckout)) return join(this.#root, inCheckout);
+    if (inCheckout !== null && !isInPackage(inCheckout)) return join(this.#root, inCheckout);
     if (installed !== own) this.borrowed.add(name);
     return installed;
   }
@@ -354,12 +349,8 @@ export class Recording implements ReadRecorder {
   #nameOf(path: string): string {
     if (isInside(path, this.#root)) return withSlashes(relative(this.#root, path));
     const borrowed = relative(this.#jobFolder, path);
-    return isInside(path, this.#jobFolder) && isInstalled(borrowed) ? withSlashes(borrowed) : path;
+    return isInside(path, this.#jobFolder) && isInPackage(borrowed) ? withSlashes(borrowed) : path;
   }
-}
-
-function isInstalled(path: string): boolean {
-  return path.split(sep).includes('node_modules');
 }
 
 function withSlashes(path: string): string {
