@@ -9,6 +9,7 @@ import type { InspectableLog } from '../../eventlog/history.ts';
 import { systemCode } from '../../eventlog/problems.ts';
 import type { SharedLog } from '../../eventlog/shared/shared-log.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
+import { readProxy } from '../../http/proxy.ts';
 import type { Call } from '../run/call.ts';
 import { hidingVariables, secretTextsOf } from '../run/secret-variables.ts';
 import { cacheFolder } from '../system/system.ts';
@@ -177,7 +178,7 @@ async function openLog(call: LogCall, { folder, config }: Workspace, source: Log
   if (source.kind === 'server') {
     const { openEhdbLog } = await import('../../eventlog/foreign/ehdb-http.ts');
     const token = host.env['INFRA_EVENTLOG_TOKEN'] || null;
-    const proxy = /^https:/i.test(source.url) ? (await import('../../http/proxy.ts')).readProxy(host.env) : null;
+    const proxy = /^https:/i.test(source.url) ? readProxy(host.env) : null;
     return openEhdbLog({ ...common, proxy, url: source.url, token, userAgent: AGENT, signal: deadline });
   }
   return openJsonlLog({
