@@ -5,6 +5,7 @@ import { diagnostic, shortList } from '../core/diagnostics.ts';
 import type { Approval, Marks, Work } from '../core/documents/approval.ts';
 import { hasChanges } from '../core/documents/plan.ts';
 import { uncoveredText, type WhyUncovered } from '../core/documents/stale-digest.ts';
+import { UNSCOPED } from '../core/log/facts.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import type { Planning } from '../plan/context.ts';
 import { compareWithReview } from '../plan/digest/compare-with-reviewed.ts';
@@ -12,7 +13,7 @@ import { workOf, writesIn } from '../plan/digest/work.ts';
 import type { ApplyRequest, NotApplied } from '../plan/engine-ports.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { refusal } from './confirmation.ts';
-import { lastWrittenByJob } from './unfinished-attempts.ts';
+import { recordedByOthers } from './records-since-review.ts';
 
 export interface JobApproval extends Approval {
   hashOfFiles(): Promise<string>;
@@ -52,7 +53,7 @@ export async function checkApproval(
   const work = workOf(live.planning, live.planned);
   if (byDigest !== null && !canJudge(approval, live.planned, work))
     return approval.marks.areUnknown ? explained(byDigest, 'no_marks') : byDigest;
-  const recorded = await recordedByOthers(approval, live, work);
+  const recorded = await undoneWrites(approval, live, work);
   if (byDigest === null) return recorded.length > 0 ? repeated(recorded) : { kind: 'whole' };
   const resumed = resumedWrites(approval.marks, live);
   const uncovered = approval.marks.uncovered(work, await approval.hashOfFiles(), resumed, recorded);
@@ -62,12 +63,15 @@ export async function checkApproval(
 }
 
 /** A write that is still to do after such a record has been undone since, and must not be made twice. */
-async function recordedByOthers({ marks, job, history }: JobApproval, { planning, planned }: LivePlan, work: Work) {
+async function undoneWrites({ marks, job, history }: JobApproval, { planning, planned }: LivePlan, work: Work) {
   const recorded = marks.recordedSince(work);
   if (job === null || recorded.length === 0) return recorded;
-  const urnOf = (address: string) => planned.steps.get(address)?.urn ?? address;
-  const own = new Set(await lastWrittenByJob(history, planning, job, recorded.map(urnOf)));
-  return recorded.filter((address) => !own.has(urnOf(address)));
+  const writes = work.writes.flatMap(({ address, key }) => {
+    const { urn, stack = UNSCOPED } = planned.steps.get(address) ?? {};
+    const wasLastAtReview = (run: string) => marks.hadLastRun(key, run);
+    return urn && recorded.includes(address) ? { address, urn, stack, wasLastAtReview } : [];
+  });
+  return (await recordedByOthers(history, planning, job, writes)).map(({ address }) => address);
 }
 
 /**

@@ -84,10 +84,14 @@ export class Marks {
     return this.#entries.has(this.#hashOf(key) + short(this.#digest, 'entry', entry));
   }
 
+  hadLastRun(key: string, lastRun: string | null): boolean {
+    return this.#had(key, lastRun, true) || this.#had(key, lastRun, false);
+  }
+
   /** The addresses of the writes whose resources the review had, and a run has recorded since. */
   recordedSince({ writes }: Work): readonly string[] {
     return writes.flatMap(({ address, key, lastRun }) => {
-      const isAsReviewed = [lastRun, null].some((run) => this.#had(key, run, true) || this.#had(key, run, false));
+      const isAsReviewed = this.hadLastRun(key, lastRun) || this.hadLastRun(key, null);
       return isAsReviewed || !this.#lastRuns.has(this.#hashOf(key)) ? [] : address;
     });
   }

@@ -27,14 +27,16 @@ const release = (urn: string) => `release:${urn}`;
 /** A stack's outputs follow from its files and steps, so one that a plan leaves alone is done. */
 const outputsOf = (stack: string) => `${stack}:outputs`;
 
+function keyOf({ address, change }: DigestEntry): string {
+  return isUrn(address) && change === 'none' ? release(address) : address;
+}
+
 export function writesIn({ verb, target, steps, outputs = [] }: DigestInput): readonly MarkedWrite[] {
   const written = (entry: DigestEntry, key: string) => ({
     address: entry.address,
     key,
     entry: digestOf({ verb, target, entry }),
   });
-  const keyOf = ({ address, change }: DigestEntry) =>
-    isUrn(address) && change === 'none' ? release(address) : address;
   return [
     ...steps.filter(isWrite).map((entry) => written(entry, keyOf(entry))),
     ...outputs.map((entry) => written(entry, outputsOf(entry.address.split(':', 1).join()))),
@@ -64,7 +66,7 @@ export function workOf({ ownership, prepared }: Planning, { plan, steps, digestI
     const left = new Set([...plan.undeclared.map(({ urn }) => urn), ...steps.keys()]);
     return [
       ...(prepared.playbook.publishers ?? []).map(({ stack }) => outputsOf(stack)),
-      ...digestInput.steps.flatMap((entry) => (entry['change'] === 'none' && !isWrite(entry) ? entry.address : [])),
+      ...digestInput.steps.flatMap((entry) => (entry['change'] === 'none' && !isWrite(entry) ? keyOf(entry) : [])),
       ...[...tombstones].flatMap(([urn, fact]) => (saysGone(fact) && !owned.has(urn) && !left.has(urn) ? urn : [])),
       ...urns().flatMap((urn) => (left.has(urn) ? [] : release(urn))),
     ].map((key) => withRun(key));

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { Machines } from './support/machines.ts';
 import { playMany } from './support/play-many.ts';
 import { type Edit, ONE_JOB, type Pair, type Pipeline, TWO_JOBS } from './support/repository.ts';
-import { type Event, GUARDED, NEEDLESS, NEEDLESS_BY_TIP, Sequence, type Story } from './support/sequence.ts';
+import { type Event, GUARDED, NEEDLESS, NEEDLESS_BY_TIP, REFUSED, Sequence, type Story } from './support/sequence.ts';
 import { drawUsualStories } from './support/stories.ts';
 
 const machines = new Machines();
@@ -89,6 +89,11 @@ describe.each(['github', 'gitlab'] as const)('on %s', { timeout: 300_000 }, (for
     expect(await told('usual', { events })).toContain(refusal);
   });
 
+  test("a step's move to a later environment is no undone write, and its offer is done once", async () => {
+    const events = [merging({ kind: 'move', item: 'refunds', to: 'pay' }), merging(LABEL), APPROVE, APPROVE_NEWEST];
+    expect(await told('usual', { layout: TWO_JOBS, events })).toMatch(/apply #2 core: exit 0.*apply #1 prod: exit 0/s);
+  });
+
   test.each<Edit>([{ kind: 'module' }, { kind: 'pipeline' }, LABEL, { kind: 'remove', item: 'oncall' }])(
     'a later edit of the sort $kind does not strand a hotfix',
     async (edit) => {
@@ -105,6 +110,8 @@ test('no job writes what its tip has reverted, and a red job or the night tells 
   const counts = await playMany(machines, 1000, async (count) =>
     (await drawUsualStories(count)).map((one) => ({ ...one, pipeline })),
   );
-  const [needless = 0, byTip = 0] = [counts.get(NEEDLESS), counts.get(NEEDLESS_BY_TIP)];
-  expect(byTip).toBeLessThanOrEqual(2 + (needless - byTip) / 10);
+  const count = (what: string) => counts.get(what) ?? 0;
+  // The others come from a merge of other files after the review, and from steps that move between environments.
+  expect(count(NEEDLESS)).toBeLessThanOrEqual(3 + count(REFUSED) / 8);
+  expect(count(NEEDLESS_BY_TIP)).toBeLessThanOrEqual(2 + count(REFUSED) / 40);
 }, 14_400_000);
