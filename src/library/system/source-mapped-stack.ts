@@ -35,7 +35,9 @@ export function stackInSource(stack: string, root?: string): string {
       const place = map.findEntry(row, offset);
       if (!('originalSource' in place)) return frame;
       const code = readFileSync(file, 'latin1').split('\n')[row] ?? '';
-      const declaredAt = code.lastIndexOf(`function ${name}(`, offset);
+      // A function of another chunk is called as a method of that chunk's exports.
+      const own = /^Module\.([\w$]+)/.exec(name ?? '')?.[1] ?? name;
+      const declaredAt = code.lastIndexOf(`function ${own}(`, offset);
       const declared = declaredAt < 0 ? {} : map.findEntry(row, declaredAt + 'function '.length);
       // The minifier renames functions and classes, but not methods.
       const original = 'name' in declared ? declared.name : /\.(\w{3,})$/.exec(name ?? '')?.[1];

@@ -136,9 +136,10 @@ function firstSourceLine(stack: string): string | undefined {
 }
 
 it.each([
-  ['by default', []],
-  ['under --enable-source-maps', ['--enable-source-maps']],
-])("names the source's files and lines in stack traces, %s", (_, flags) => {
+  ['by default', [], 'sha256Hex'],
+  // Node then names the frames itself, and leaves a function of another chunk minified.
+  ['under --enable-source-maps', ['--enable-source-maps'], 'parseFile'],
+])("names the source's files and lines in stack traces, %s", (_, flags, name) => {
   writeFileSync(join(project, 'failing.js'), FAILING_PROGRAM);
   const playbook = join(ROOT, 'fixtures/playbooks/org-foundation/playbook.yaml');
   const { stdout, stderr } = run(process.execPath, [...flags, 'failing.js', playbook]);
@@ -147,7 +148,7 @@ it.each([
   const { refusal, bug } = JSON.parse(stdout);
   expect(firstSourceLine(refusal)).toContain('new InfraError');
   expect(firstSourceLine(bug)).toContain("hash('sha256'");
-  expect(bug).toContain('at sha256Hex (');
+  expect(bug).toContain(`at ${name} (`);
 });
 
 it('ships its bill of materials and the licences of the bundled packages', () => {
