@@ -37,7 +37,7 @@ const FORMS: readonly Form[] = [
   // A private key
   { form: /-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(?<secret>.*?)(?=-----END |$)/dgs },
   // postgres://app:SECRET@db. The user may be an email address, and the password may have `@`, or be base64.
-  { form: /:\/\/+[^\s:/]*:(?<secret>[^\s/@]+(@[^\s/@"',]+){0,9}|(?!\d+\/)[\w+][\w+/=]{1,100})@/dg },
+  { form: /:\/\/+[^\s:/]{0,999}:(?<secret>[^\s/@]{1,99999}(@[^\s/@"',]+){0,9}|(?!\d+\/)[\w+][\w+/=]{1,100})@/dg },
   // https://SECRET@git.example, and Sentry's DSN
   { form: /https?:\/\/+(?<secret>[\w-]+)(:[\w-]*)?@/dg, if: isRandom },
   { form: /:\/\/+(?<secret>\w+)@[\w.-]{0,60}sentry/dg },
@@ -50,8 +50,8 @@ const FORMS: readonly Form[] = [
   { form: /[?&](sig|(x-\w+-)?signature|(access_)?token|secret|pwd|api_?key)=(?<secret>[^\s&"'#]+)/dgi },
   { form: /[?&](key|code|auth)=(?<secret>[^\s&"'#]+)/dgi, if: isRandom },
   // Go's app:SECRET@tcp(db)/shop and app:SECRET@/shop, app:SECRET@db:5432, and Oracle's app/SECRET@db:1521
-  { form: /(?<![^\s="'])[\w.@¤-]+:(?<secret>[^\s/]\S{0,200}?)@((tcp6?|unix|cloudsql[\w-]{0,20})\(|\/\w)/dg },
-  { form: /(?<![^\s="'])(?!jdbc:)[\w.¤-]+:(?<secret>[^\s/@]{1,200})@(?!sha\d+:)[\w.¤-]+:\d/dg },
+  { form: /(?<![^\s="'])[\w.@¤-]{1,999}:(?<secret>[^\s/]\S{0,200}?)@((tcp6?|unix|cloudsql[\w-]{0,20})\(|\/\w)/dg },
+  { form: /(?<![^\s="'])(?!jdbc:)[\w.¤-]{1,999}:(?<secret>[^\s/@]{1,200})@(?!sha\d+:)[\w.¤-]+:\d/dg },
   { form: /(^|jdbc:oracle:\w+:)[\w¤]+\/(?<secret>[^\s@/]{1,200})@(?!sha\d+:)(\/\/)?[\w.¤-]+:\d/dg },
   // ODBC's and Azure's Server=db;Pwd=SECRET, where the secret may have spaces, and in braces a `;`
   { form: /(^|;)\s{0,9}(password|pwd)=\{(?!\{)(?<secret>([^{}\n]|\}\}){1,999})\}/dgi },
