@@ -18,6 +18,7 @@ const SURFACE = [
   'run/step-names.ts',
   // This machine and this installation.
   'system/system.ts',
+  'system/code-cache-folder.ts',
   'system/output-files.ts',
   'system/package-root.ts',
   'system/source-mapped-stack.ts',

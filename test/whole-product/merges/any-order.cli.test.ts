@@ -143,7 +143,8 @@ describe('a platform and its readers', { timeout: 300_000 }, () => {
       merging({ kind: 'pipeline' }),
       merging({ kind: 'revert', mergesAgo: 0 }),
     );
-    expect(story).toMatch(/apply #1 prod: exit 0.*apply #2 prod: exit [1-9]/s);
+    // The second job has nothing to write, so no later merge outdates it.
+    expect(story).toMatch(/apply #1 prod: exit 0.*apply #2 prod: exit 0/s);
   });
 });
 

@@ -85,7 +85,7 @@ export const UNDONE = 'A job has repeated a write that somebody has undone.';
 export const HALF = 'A job has applied a part of a change without the rest.';
 
 /** Names a resource that the job's writes needed as its review had it, and that the job has left otherwise. */
-export function missingHalf(run: Run, after = run.after.resources): string | undefined {
+function missingHalf(run: Run, after: Resources): string | undefined {
   const { review, before } = run;
   const [reviewed, written] = [declaredBy(review.commit), differing(before.resources, after)];
   const shown = differing(review.state.resources, reviewed).filter((name) =>
@@ -95,6 +95,14 @@ export function missingHalf(run: Run, after = run.after.resources): string | und
   // The mirror's review shows no value.
   const needed = [...firsts, ...(written.length > 0 ? shown : [])].filter((name) => name !== NAMES.mirror);
   return needed.find((name) => after.get(name) !== reviewed.get(name));
+}
+
+/** The same after the job. A reader may have the value that is published, if an older merge's job has yet to change that. */
+export function halfLeftOut(run: Run): string | undefined {
+  const { commit, after } = run;
+  const name = missingHalf(run, after.resources);
+  const reader = declarationsOf(commit).find((one) => one.name === name && one.name.includes('-reads-'));
+  return reader && after.resources.get(reader.name) === dueValue(reader, after) ? undefined : name;
 }
 
 /** The rule that a write has broken, or null. */

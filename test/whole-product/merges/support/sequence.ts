@@ -24,9 +24,9 @@ import {
   changeOf,
   droppedChange,
   HALF,
+  halfLeftOut,
   isHarmless,
   isNeedless,
-  missingHalf,
   type Review,
   type Run,
   revertedWrite,
@@ -257,7 +257,7 @@ export class Sequence {
     if (review === undefined) this.#fail('A job has no plan.');
     const run: Run = { ...job, layout: this.#layout, tip, review, before, after: stateOf(cloud) };
     this.#judge(run, code === 0);
-    const half = isStopped ? undefined : missingHalf(run);
+    const half = isStopped ? undefined : halfLeftOut(run);
     if (half !== undefined) this.#break(HALF, half);
     this.#undo = code === 0 && !met ? this.#undoing(run, rewind) : undefined;
     if (state === 'waiting' && output.includes('DIGEST_STALE')) this.#countRefusal(run, output);
