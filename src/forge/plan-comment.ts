@@ -91,9 +91,10 @@ export async function requireSameInQueue(
   const review = reviewIn(await findComment(forge, forge.queued, name));
   if (review === null) return;
   const { digest, marks, plannedBy } = review;
-  const isWhole = digest === plan.digest && !(work && marks?.recordedSince(work).length);
+  const repeatsWrite = marks !== null && work !== undefined && marks.recordedSince(work).length > 0;
+  if (digest === plan.digest && !repeatsWrite) return;
   const uncovered = marks && work && 'files' in work ? marks.uncovered(work, work.files) : undefined;
-  if (isWhole || uncovered === null) return;
+  if (uncovered === null) return;
   const differs = `In the merge queue, the plan of ${name} is not the one on pull request ${forge.queued}.`;
   const causes = [
     otherReleaseText(plannedBy, plan.release ?? ''),

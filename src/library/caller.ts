@@ -12,7 +12,7 @@ import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-
 import type { StepNames } from './run/step-names.ts';
 import type { System } from './system/system.ts';
 
-/** What a plan job or an apply job hands to the method that it runs. */
+/** The selection, review and callbacks that a plan job or an apply job hands to its method. */
 export interface JobContext {
   /** Set under `--changed-from`. The job's command then names only the selected stacks. */
   readonly selection?: StackSelection | undefined;

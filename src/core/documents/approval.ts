@@ -34,7 +34,7 @@ export interface Work {
 /** A plan job's work, with the hash of its files. Without that hash, `untracked` names the file that is in its way. */
 export type PlannedWork = Work & ({ readonly files: string } | { readonly untracked: string });
 
-/** What an apply job knows of its review, beside the digest. */
+/** The marks of an apply job's review, and the job's name in the log. */
 export interface Approval {
   readonly marks: Marks;
   /** Null if the forge does not tell the job's commit. */

@@ -153,20 +153,24 @@ function* secretsIn(text: string, scope?: Scope): Generator<readonly [number, nu
     .replaceAll('¤', '_')
     .replace(PLACEHOLDER, ({ length }) => '¤'.repeat(length))
     .replaceAll('\\/', '//');
-  for (const { form, if: holds, only } of mayHaveAny ? FORMS : TOKEN_FORMS) {
+  for (const row of mayHaveAny ? FORMS : TOKEN_FORMS) {
+    const { only } = row;
     if (only !== undefined && (only === 'one line' ? text.includes('\n') : only !== scope)) continue;
-    if (plain.search(form) < 0) continue;
-    let end = 0;
-    for (const match of plain.matchAll(form)) {
-      const name = match.groups?.['name'];
-      if (match.index < end || (name !== undefined && !isSecretPair(name, null))) continue;
-      NEXT_VALUE.lastIndex = match.index + match[0].length;
-      const span = match.indices?.groups?.['secret'] ?? NEXT_VALUE.exec(plain)?.indices?.groups?.['secret'];
-      if (span === undefined) continue;
-      const secret = plain.slice(...span);
-      end = endBeforeCommand(plain, ...span);
-      if (!isReference(secret) && (holds?.(secret, name ?? '') ?? true)) yield [span[0], end];
-    }
+    if (plain.search(row.form) >= 0) yield* secretsOfForm(row, plain);
+  }
+}
+
+function* secretsOfForm({ form, if: holds }: Form, plain: string): Generator<readonly [number, number]> {
+  let end = 0;
+  for (const match of plain.matchAll(form)) {
+    const name = match.groups?.['name'];
+    if (match.index < end || (name !== undefined && !isSecretPair(name, null))) continue;
+    NEXT_VALUE.lastIndex = match.index + match[0].length;
+    const span = match.indices?.groups?.['secret'] ?? NEXT_VALUE.exec(plain)?.indices?.groups?.['secret'];
+    if (span === undefined) continue;
+    const secret = plain.slice(...span);
+    end = endBeforeCommand(plain, ...span);
+    if (!isReference(secret) && (holds?.(secret, name ?? '') ?? true)) yield [span[0], end];
   }
 }
 

@@ -58,10 +58,10 @@ function writtenSecretsOf({ secrets }: Step): readonly string[] {
  */
 async function untrackedFile({ host, loaded: { fullSource, config } }: Run): Promise<string | null> {
   const playbooks = fullSource.files.map(({ fullPath }) => fullPath);
-  const tracked = once(trackedIn);
+  const [tracked, jobFolder] = [once(trackedIn), realPathOf(host.cwd)];
   for (const path of new Set([...playbooks, ...filesOnDisk(fullSource, host.cwd), config.file ?? []].flat())) {
     const real = realPathOf(path);
-    const [name, root] = [relative(realPathOf(host.cwd), real), repositoryOf(dirname(real))];
+    const [name, root] = [relative(jobFolder, real), repositoryOf(dirname(real))];
     if (isInPackage(name)) continue;
     if (root === null || !(await tracked(root)).has(relative(root, real))) return name;
   }

@@ -7,7 +7,7 @@ import { hasWork, isPending } from '../../../core/documents/plan.ts';
 import { filesSelecting, selectedForJob, stacksInConflict } from '../../../core/documents/stack-selection.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { jsonEquals, mapAt, objectOf, orNull } from '../../../core/values/value.ts';
-import { askGit, repositoryOf } from '../../../eventlog/file/git.ts';
+import { askGit, GIT_TIMEOUT_MS, repositoryOf } from '../../../eventlog/file/git.ts';
 import { stacksNeeding } from '../../../playbook/config/stacks.ts';
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
@@ -37,7 +37,6 @@ const CHECKS: readonly ((job: LateJob) => Promise<readonly Objection[]>)[] = [
 
 const NEWEST_JOB =
   "The newest merge's job applies the whole environment. If there is no such job, or it fails, open a new pull request.";
-const GIT_LIMIT_MS = 10_000;
 
 /** Throws DiagnosticError for a wrong folder. */
 export async function objectionsOfLatest(run: PlaybookRun, latest: string): Promise<CheckedApply['objections']> {
@@ -77,7 +76,7 @@ async function areAtOneCommit(jobFolder: string, tipFolder: string): Promise<boo
   const [ownRoot, tipRoot] = [repositoryOf(jobFolder), repositoryOf(tipFolder)];
   if (ownRoot === null || tipRoot === null) return false;
   if (tipRoot === ownRoot || tipRoot === repositoryOf(dirname(ownRoot))) return false;
-  const headOf = (root: string) => askGit(root, ['rev-parse', '--verify', 'HEAD'], AbortSignal.timeout(GIT_LIMIT_MS));
+  const headOf = (root: string) => askGit(root, ['rev-parse', '--verify', 'HEAD'], AbortSignal.timeout(GIT_TIMEOUT_MS));
   const [own, tip] = await Promise.all([headOf(ownRoot), headOf(tipRoot)]);
   return own.isWhole && tip.isWhole && own.output === tip.output;
 }

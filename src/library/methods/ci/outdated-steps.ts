@@ -1,5 +1,5 @@
 import { shortList } from '../../../core/diagnostics.ts';
-import { allClaims, stackName } from '../../../core/log/fold.ts';
+import { allClaims, type Owned, stackName } from '../../../core/log/fold.ts';
 import { isUnreadAddress } from '../../../core/steps/needed-outputs.ts';
 import { flattened, NO_SOURCES, type Sources } from '../../../core/steps/result-sources.ts';
 import { addressInStack, localAddress, playbooksIn } from '../../../core/steps/step.ts';
@@ -97,29 +97,33 @@ async function stepsUsedBy(job: LateJob, stack: string, item: PreparedStep, run:
 async function stepsReadBy(job: LateJob, item: PreparedStep, run: StepRun | undefined): Promise<readonly StepAt[]> {
   const { own, planning } = job;
   const { ownership, prepared } = planning;
-  const { declaration, catalogue, spec } = run?.item ?? item;
-  const read = { declaration, desired: run?.desired ?? declaration.desired };
   const ofJob = stacksOfPlaybooks([prepared.playbook], prepared.options);
   const found: StepAt[] = [];
-  for (const claim of allClaims(ownership.model)) {
-    const written = claim.provider === spec.provider ? ownership.declarationOf(claim) : null;
-    if (written === null) continue;
-    const update = {
-      declaration: written,
-      desired: written.desired,
-      id: claim.resourceId,
-      isMove: false,
-      isStated: false,
-    };
-    const overlap = catalogue.results.overlapOf(read, update);
-    const isFound = claim.resourceId !== null && claim.resourceId === run?.resultSource?.id;
-    if (!isFound && (overlap === 'none' || (overlap === 'some' && written.action.service !== spec.service))) continue;
+  for (const claim of allClaims(ownership.model).filter((one) => mayBeRead(planning, one, item, run))) {
     if (!ofJob.has(claim.stack) && settingsOfStack(job.run.loaded.config, claim.stack) === null) continue;
     const stack = (ofJob.has(claim.stack) ? own.soleStack : null) ?? claim.stack;
     for (const [address, { item: other }] of (await own.load(stack)).stack?.steps ?? [])
       if (localAddress(other.step) === claim.step && other.playbook === claim.playbook) found.push({ stack, address });
   }
   return found;
+}
+
+/** Whether the read step `item` may return the claim's resource. */
+function mayBeRead({ ownership }: Planning, claim: Owned, item: PreparedStep, run: StepRun | undefined): boolean {
+  const { declaration, catalogue, spec } = run?.item ?? item;
+  const written = claim.provider === spec.provider ? ownership.declarationOf(claim) : null;
+  if (written === null) return false;
+  if (claim.resourceId !== null && claim.resourceId === run?.resultSource?.id) return true;
+  const read = { declaration, desired: run?.desired ?? declaration.desired };
+  const update = {
+    declaration: written,
+    desired: written.desired,
+    id: claim.resourceId,
+    isMove: false,
+    isStated: false,
+  };
+  const overlap = catalogue.results.overlapOf(read, update);
+  return overlap === 'some' ? written.action.service === spec.service : overlap !== 'none';
 }
 
 /** A prune has no step, but it may rest on two keys of the playbook. */

@@ -91,7 +91,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   };
 }
 
-/** What the log says of the owned resources, for judging a live policy. */
+/** The log's view of the owned resources, for judging a live policy. */
 function policyQueryOf({ all, now = Date.now() }: GrantsQuery) {
   const [owned, urns] = [[...all.owned.values()], urnsByResourceId(all)];
   const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
