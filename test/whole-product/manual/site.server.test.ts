@@ -148,7 +148,7 @@ it.each([
   ['test a module', 'guides/modules'],
   ['forbid changes', 'guides/policies'],
   ['interrupted apply', 'guides/troubleshooting'],
-  ['upgrading', 'guides/upgrading'],
+  ['upgrading', 'command-line.html#upgrading'],
   ['replace a resource', 'reference/replacing'],
   ['--target', 'commands/plan'],
   ['infra log', 'commands/log'],
