@@ -1,5 +1,5 @@
 // Reports where this checkout's plans, edges, digests, requests and printed reports differ from another's.
-// See docs/maintainers/checks.md.
+// See compare/README.md.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';

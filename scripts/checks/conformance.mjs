@@ -1,6 +1,6 @@
 // Plans an edit of each field in the provider's facts, and an empty value for each field of the API tables. Replays
 // recorded traffic of Google's APIs, checks yc's command lines, loads Google's policies, and measures drift's verdicts
-// and the warnings of values. See docs/maintainers/checks.md.
+// and the warnings of values. See test/whole-product/conformance/README.md.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,5 +1,5 @@
 // Has the real Terraform import the blocks that `orphans` writes, from the emulator and on loopback alone.
-// docs/maintainers/checks.md says how to install it.
+// README.md beside this file says how to install it.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

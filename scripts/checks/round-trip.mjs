@@ -1,5 +1,5 @@
 // Moves a module out of the real Terraform and back, by the commands of the guide and of the playbook's last comment.
-// The cloud is the emulator, and the state is in a remote backend on loopback. See docs/maintainers/checks.md.
+// The cloud is the emulator, and the state is in a remote backend on loopback. See README.md beside this file.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';

@@ -35,7 +35,7 @@ export function grant(step: string, input: Keys, tool: Keys = {}): Step {
   return google(step, `cloudresourcemanager.${holder}.iam.ensure_binding`, input, tool);
 }
 
-/** Folded lines and anchors would need the slow YAML reader. */
+/** Without folded lines and anchors, as people write a playbook. */
 export const UNFOLDED = { lineWidth: 0, aliasDuplicateObjects: false };
 
 export function yamlText(value: object): string {

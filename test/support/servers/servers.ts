@@ -35,7 +35,7 @@ function program(name: string): string {
   const versions = existsSync(debian) ? readdirSync(debian).map((version) => join(debian, version, 'bin')) : [];
   const folders = [...(process.env['PATH'] ?? '').split(delimiter), ...versions];
   const found = folders.map((folder) => join(folder, name)).find(existsSync);
-  if (found === undefined) throw new Error(`${name} is not in PATH: see "Real servers" in docs/maintainers/checks.md`);
+  if (found === undefined) throw new Error(`${name} is not in PATH: see test/support/servers/README.md`);
   return found;
 }
 

@@ -1,4 +1,4 @@
-// What the last release's manual promises to programs. A break is listed here, and has a step in the upgrade guide.
+// What the last release's manual promises to programs. A break is listed here, and has a step in the CHANGELOG.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';

@@ -5,10 +5,21 @@ import type { ConsentWorld } from './consent/table.ts';
 import { type Trait, USES, type Use } from './uses.ts';
 
 export const CHOICES = {
+  /** How `blue` is removed. */
   way: ['destroy', 'prune', 'clean-up', 'delete-step', 'replacement', 'rollback', 'authoritative'],
+  /** Where its user `shop` is declared. */
   place: ['same-playbook', 'other-playbook', 'needing-stack', 'other-stack', 'unlisted-stack'],
   use: Object.keys(USES) as (keyof typeof USES)[],
+  /**
+   * The user's step:
+   * - `unchanged` still names `blue`, and so does `protected`, which has `protect: true`.
+   * - `moving` moves to `green`. A user that can't move, such as a container's content, is pruned.
+   * - `failing`: the cloud refuses that write. `crashing`: Cloud Run takes it, but the new revision fails.
+   * - `unready`: the write succeeds, but `until` stays false.
+   * - `unselected`: the removing run leaves the edited step out. In `failed-earlier`, an earlier run has failed at it.
+   */
   step: ['unchanged', 'protected', 'moving', 'failing', 'crashing', 'unready', 'unselected', 'failed-earlier'],
+  /** A `retry` confirms the same digest again and then plans anew, while the trouble lasts. */
   run: ['first', 'retry'],
 } as const;
 

@@ -1,9 +1,12 @@
 // The worlds of access. In one edit Ann's access moves, Bo leaves, and Cy joins.
 export const ACCESS_CHOICES = {
   family: ['access'],
+  /** The old form. A list is the dataset's `access`, and a closed group is an authoritative one. */
   from: ['from-step', 'from-protected', 'from-authoritative', 'from-list', 'from-group', 'from-closed-group'],
   to: ['to-step', 'to-list', 'to-other-role', 'to-project', 'to-group'],
+  /** The first two move the access in one run, and the others with a run for each stack. */
   move: ['in-stack', 'in-environment', 'old-stack-first', 'new-stack-first'],
+  /** The gain is Ann's new access, and the joiner is Cy. A kill comes after the first or second write. */
   trouble: ['smooth', 'gain-refused', 'joiner-refused', 'staging-fails', 'killed'],
 } as const;
 

@@ -4,8 +4,18 @@ import { STORES, type Store } from './stores.ts';
 export const CONSENT_CHOICES = {
   family: ['consent'],
   store: Object.keys(STORES) as (keyof typeof STORES)[],
+  /**
+   * - `true-removed`, `false-removed`: applied with that `protect`, and then without it.
+   * - `replaced-once`: replaced under `protect: false`, and then applied without it.
+   * - `guarded`: the cloud's own protection is on; for a database, its parent's.
+   */
   history: ['untouched', 'true-removed', 'false-applied', 'false-removed', 'replaced-once', 'guarded', 'parent-true'],
+  /**
+   * - `succeeded`: pruned while another of its kind is created. `deleted`: by a delete step.
+   * - `parent-pruned` has an entry for the parent. Under `parent-deleted`, the store stays declared.
+   */
   removal: ['pruned', 'succeeded', 'destroyed', 'replaced', 'deleted', 'parent-pruned', 'parent-deleted'],
+  /** What allows the delete: an entry of `unprotect`, one for a similar URN, or `protect: false`. */
   word: ['no-word', 'entry', 'other-entry', 'own-false', 'defaults-false'],
 } as const;
 
