@@ -1,4 +1,4 @@
-// Reads files such as .gitignore for a fileset. See docs/decisions/0023-ignore-files-by-ignore.md.
+// Reads files such as .gitignore for a fileset. See "Libraries" in docs/decisions/README.md.
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { searchableText } from '../../core/text/text-encoding.ts';
