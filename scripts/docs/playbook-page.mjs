@@ -1,8 +1,8 @@
 // Fills the generated parts of docs/reference/playbook.md, values.md and the guide to modules. The examples' values come from the real evaluator.
-import { fillParts, table } from './generated-files.mjs';
+import { fillParts, quoted, table } from './generated-files.mjs';
 
 export const PLAYBOOK_EXPORTS = `
-export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';
+export { ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';
 export { INPUT_KEYS } from './src/playbook/modules/input-keys.ts';
 export { CALLER_KEYS } from './src/playbook/config/user-config.ts';
 export { Budget } from './src/playbook/template/cost-budget.ts';
@@ -12,8 +12,17 @@ export { ITEM_TESTS } from './src/playbook/template/list-filters.ts';
 export { parseExpression } from './src/playbook/template/parser.ts';
 `;
 
-/** An editor shows each description alone, so each says what NoETL is. The page need not repeat that. */
-const NOETL_PLAYBOOKS = /(?<=for )playbooks (written for|of) the workflow tool NoETL/;
+/** Few playbooks need these keys, so a page only names them. */
+const RARE_KEYS = new Set(
+  'kind spec tool next provider runtime service endpoint resource_id poll confirm known_desired version unchecked'.split(
+    ' ',
+  ),
+);
+
+/** These filters work as in Jinja, and their names say what they do. So they get no example. */
+const PLAIN_FILTERS = new Set(
+  'int float string abs round lower upper capitalize trim length first last min max sum sort list'.split(' '),
+);
 
 const EXPRESSIONS = [
   ['literals, `.` and `[]`', "{'a': [true, none, 1.5]}.a[-1]"],
@@ -36,15 +45,13 @@ export function playbookPage(code, page) {
     );
     return [codeSpan(text), codeSpan(JSON.stringify(value))];
   };
+  const { plain, others } = Object.groupBy(code.FILTERS, ([name]) => (PLAIN_FILTERS.has(name) ? 'plain' : 'others'));
   const filters = [
     ['`default(x)`', ...example("{'a': 1}.b | default('missing')")],
     ['`default(x, true)`', ...example("'' | default('empty', true)")],
     ['`secret`', ...example("'abc' | secret | upper")],
     ['`render(variables)`', ...example("'port {{ n }}' | render({'n': 80})")],
-    ...[...code.FILTERS].map(([name, { parameters, example: text }]) => [
-      codeSpan(parameters?.length > 0 ? `${name}(${parameters.join(', ')})` : name),
-      ...example(text),
-    ]),
+    ...others.map(([name, filter]) => [signature(name, filter), ...example(filter.example)]),
   ];
   const tests = code.ITEM_TESTS.map(codeSpan).join(', ');
   const parts = {
@@ -52,21 +59,32 @@ export function playbookPage(code, page) {
       ['syntax', 'example', 'value'],
       EXPRESSIONS.map(([syntax, text]) => [syntax, ...example(text)]),
     ),
-    FILTERS: `${table(['filter', 'example', 'value'], filters)}\n\nThe \`test\` of \`select\`, \`reject\`, \`selectattr\` and \`rejectattr\` is one of ${tests}.`,
+    FILTERS: [
+      `These common filters work as in Jinja: ${plain.map(([name]) => codeSpan(name)).join(', ')}. The table has all the others.`,
+      table(['filter', 'example', 'value'], filters),
+      `The \`test\` of \`select\`, \`reject\`, \`selectattr\` and \`rejectattr\` is one of ${tests}.`,
+    ].join('\n\n'),
   };
-  return fillParts(page, (name) => parts[name] ?? keysText(code[name]));
+  // Both tables of keys have `timeout` and `until`. The page describes them once, among the settings.
+  const { timeout: _timeout, until: _until, ...stepKeys } = code.STEP_KEYS;
+  return fillParts(page, (name) => parts[name] ?? keysText(name === 'STEP_KEYS' ? stepKeys : code[name]));
 }
 
+/** A key without a description is one of NoETL's that infra ignores. KEY_IGNORED tells its user so. */
 function keysText(keys) {
-  const rows = Object.entries(keys).map(([name, key]) => [
-    codeSpan(name),
-    key?.description?.replace(NOETL_PLAYBOOKS, 'NoETL') ?? null,
-  ]);
-  const used = rows.filter(([, description]) => description !== null);
-  const ignored = rows.filter(([, description]) => description === null).map(([key]) => key);
-  const note =
-    ignored.length === 0 ? '' : `\n\nThese keys of NoETL are accepted, and have no effect: ${ignored.join(', ')}.`;
-  return table(['key', 'meaning'], used) + note;
+  const described = Object.entries(keys).filter(([, key]) => key?.description);
+  const { rare, usual } = Object.groupBy(described, ([name]) => (RARE_KEYS.has(name) ? 'rare' : 'usual'));
+  const rows = usual.map(([name, { description }]) => [codeSpan(name), description]);
+  const parts = [table(['key', 'meaning'], rows)];
+  if (rare) {
+    const names = quoted(rare.map(([name]) => name));
+    parts.push(`The table leaves out rarely needed keys, which \`infra explain KEY\` describes: ${names}.`);
+  }
+  return parts.join('\n\n');
+}
+
+function signature(name, { parameters }) {
+  return codeSpan(parameters?.length > 0 ? `${name}(${parameters.join(', ')})` : name);
 }
 
 function codeSpan(text) {

@@ -14,9 +14,11 @@ test("describes each key of the manual's tables in the manual's words", async ()
   );
   const tables = pages.join('').match(/generated: (?!CALLER)\w+_KEYS.*?<!-- end/gs) ?? [];
   const rows = [...tables.join('').matchAll(/^\| `(\w+)` \| (.*) \|$/gm)];
-  expect(rows.length).toBeGreaterThan(70);
+  const rare = [...tables.join('').matchAll(/(?<=^The table leaves out.*: .*)`(\w+)`/gm)];
+  expect(rows.length + rare.length).toBeGreaterThan(65);
+  for (const [, key = ''] of rare) expect((await explain(key)).stdout, key).toContain(`${key}: a key of`);
   for (const [, key = '', meaning = ''] of rows)
-    expect((await explain(key)).stdout.replace(/\s+/g, ' '), key).toContain(meaning.replace(/^.*?for NoETL/, ''));
+    expect((await explain(key)).stdout.replace(/\s+/g, ' '), key).toContain(meaning);
 });
 
 test.each([

@@ -44,7 +44,7 @@ export const LIMITS: Readonly<Record<string, Limit>> = {
   'a late value that identifies a resource': {
     page: 'docs/reference/values.md',
     sentence:
-      "such as a folder's or a Yandex resource's name, or a grant's `resource` | if it comes from a `describe` step",
+      'The name of a Google folder or a Yandex resource can contain a result only if it comes from a `describe` step',
     excuses: (reference, difference) => identifies(reference) && isRefused(reference, difference),
   },
   'a filter in a generic name': {
