@@ -25,25 +25,24 @@ function blocksOf(heading?: string) {
 
 /** `leftOut` are words of the commands that are not typed. */
 async function follow(cloud: Cloud, heading: string | undefined, leftOut: readonly string[]): Promise<void> {
-  let [printed, digest] = ['', ''];
+  let digest = '';
   for (const { language, block } of blocksOf(heading)) {
-    if (language === 'text') expectQuoted(printed, block);
     if (language === 'diff') {
       const [before, after] = [sideOf(block, '+'), sideOf(block, '-')];
       const file = before.includes('defaults:') ? 'infra.yaml' : DATA;
       expect(cloud.readText(file)).toContain(before);
       cloud.writeText(file, cloud.readText(file).replace(before, after));
     }
-    if (language !== 'sh') continue;
-    printed = '';
-    for (const line of block.trim().split('\n')) {
+    if (language !== 'sh' && language !== 'console') continue;
+    const commands = language === 'sh' ? block.trim().split('\n') : block.split(/^\$ /m).slice(1);
+    for (const [line = '', ...quote] of commands.map((one) => one.trimEnd().split('\n'))) {
       const words = line.replace(/ +#.*/, '').replace('DIGEST', digest).split(' ').slice(1);
       const ended = await cloud.run(words.filter((word) => !leftOut.includes(word)));
       expectExit(ended, 0);
       // Only a deletion warns.
       expect((ended.stdout + ended.stderr).match(/warning\[(?!STOPS_WORKLOADS|CONTENTS_GO).*/g), line).toBeNull();
       digest = /^Digest: (\w{64})/m.exec(ended.stdout)?.[1] ?? '';
-      printed += ended.stdout;
+      if (quote.length > 0) expectQuoted(ended.stdout, quote.join('\n'));
     }
   }
 }
