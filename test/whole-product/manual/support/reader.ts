@@ -5,6 +5,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
+import { inGroups } from '../../../../src/cli/flag-groups.ts';
 import { VERBS } from '../../../../src/cli/program.ts';
 import { UNFOLDED } from '../../../support/cloud/playbooks.ts';
 import { runInfra } from '../../../support/program/cli-host.ts';
@@ -212,7 +213,7 @@ export class Reader {
 async function needsEmulatorFlag([verb, ...words]: string[]): Promise<boolean> {
   if (words.includes('--emulator') || words.includes('--offline')) return false;
   const loaded = await VERBS.find(([name]) => name === verb)?.[2]();
-  return loaded?.command.flags.includes('emulator') ?? false;
+  return inGroups(loaded?.command.flags ?? []).some(({ flag }) => flag.syntax === '--emulator');
 }
 
 /** Without what differs by the terminal, the run or the emulator: line breaks, hashes, times and its flag. */
