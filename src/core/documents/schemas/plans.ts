@@ -104,7 +104,11 @@ const STEP_KEYS = {
   change: z.enum(CHANGES),
   /** Whether the resource exists. `"unknown"` if it was not read, or is not visible to the caller. */
   present: z.union([z.boolean(), z.literal('unknown')]),
-  /** The kind of fact that the step records in the log without writing to the cloud. */
+  /**
+   * What the step records in the log without writing to the cloud. `own`: the stack owns the resource. `protect`: its
+   * protection has changed. `tombstone`: it is gone. `rename`: it has a new URN. `release`: the stack stops owning it.
+   * `offer`: its step has moved to another stack, which may take it over.
+   */
   record: z.nullable(z.enum(['own', 'protect', 'tombstone', 'rename', 'release', 'offer'])),
   depends_on: texts,
   /** The step's input, with its secrets redacted. */
