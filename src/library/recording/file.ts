@@ -15,7 +15,7 @@ export interface Exchange {
   readonly answer: JsonObject;
 }
 
-/** The file of `plan --record`. docs/reference/command-line.md describes it. */
+/** The file of `plan --record`. docs/guides/troubleshooting.md describes it. */
 export interface Recording {
   /** The version of infra that wrote it. */
   readonly infra: string;
