@@ -125,6 +125,11 @@ const BY_SERVICE = [
 
 const REGIONAL_HOSTS = new Map(BY_SERVICE.map(([service, { regionalHost }]) => [service, regionalHost]));
 
+/**
+ * Two forms that this table lacks count as two resources: BigQuery's transfer configurations, Dataflow's jobs and
+ * Security Command Center's mute rules with or without a location, and Firebase Hosting and Vertex AI with or without a
+ * project.
+ */
 export const NAME_FORMS: ReadonlyMap<string, NameForms> = new Map(
   BY_SERVICE.flatMap(([service, { nameForms }]) => (nameForms === undefined ? [] : [[service, nameForms]])),
 );

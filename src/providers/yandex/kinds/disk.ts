@@ -43,6 +43,7 @@ export const disk = defineKind({
       change: 'grow',
       flag: (size) => ['--size', `${size}G`],
     },
+    // No plan checks that the disk is large enough for its image.
     { input: textField('image_id', { rule: idRule }), change: 'replace', flag: '--source-image-id' },
     { input: textField('image_family', { rule: slugRule }), change: 'create only', flag: familyFlags },
     { input: textField('image_folder_id', { rule: slugRule }), change: 'create only' },

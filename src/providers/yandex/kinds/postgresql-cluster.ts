@@ -191,6 +191,7 @@ export const postgresqlCluster = defineKind({
     health: found.health,
     deletionObstacle: protectionObstacle(found.deletion_protection),
     outputs: endpointOf(found.id),
+    // Under autoscaling, the declared size is a minimum.
     autoscaled: growsByItself(config.disk_size_autoscaling) ? ['disk_size_gib'] : [],
     fields: {
       description: found.description,
