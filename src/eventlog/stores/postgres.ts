@@ -117,7 +117,10 @@ export async function openPostgres(
   };
 }
 
-/** TLS is either verified or off: unlike libpq, no mode gives the password to a server that nobody vouches for. */
+/**
+ * TLS is either verified or off: unlike libpq, no mode gives the password to a server that nobody vouches for. Only the
+ * URL sets the mode, and `PGSSLMODE` is not read.
+ */
 async function tlsOf({ hostname, searchParams }: URL): Promise<pg.PoolConfig['ssl']> {
   const mode = searchParams.get('sslmode') ?? 'prefer';
   const isOptional = mode === 'prefer' || mode === 'allow';

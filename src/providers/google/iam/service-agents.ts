@@ -3,7 +3,8 @@ import AGENTS from './service-agents.json' with { type: 'json' };
 
 // service-agents.json has the addresses of https://cloud.google.com/iam/docs/service-agents (Google, CC BY 4.0), as
 // Google's Cloud Foundation Fabric (Apache-2.0) extracted them at 11c1d2488. It maps the part before the `@`, with `#`
-// for a number, to the domains before `.gserviceaccount.com`.
+// for a number, to the domains before `.gserviceaccount.com`. Firebase's management account and two older `google.com`
+// addresses were added to that list.
 
 const DOMAINS: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(AGENTS));
 const GOOGLES_DOMAINS: ReadonlySet<string> = new Set(['system', ...Object.values(AGENTS).flat()]);

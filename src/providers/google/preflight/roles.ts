@@ -3,6 +3,7 @@ import TABLE from './roles.json' with { type: 'json' };
 import { PAYLOAD_ACCESS } from './service-rules.ts';
 
 // roles.json has the permissions that write, each with the predefined roles that carry it, the most fitting first.
+// It is derived from iann0036/iam-dataset (Ian Mckay, MIT License) at 2073fa5.
 
 interface Known {
   readonly permission: string;
