@@ -1,0 +1,48 @@
+import { expect } from 'vitest';
+import { followPage, type Reader } from '../support/reader.ts';
+
+const FIRST = 'Grants, groups and revocations';
+const TOPIC = '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders } }';
+
+const grantToEve = (role: string) => `
+- step: eve
+  action: google.cloudresourcemanager.projects.iam.ensure_binding
+  input: { project_id: acme-shop, role: ${role}, member: "user:eve@acme.example" }
+`;
+
+/** The reader adds `--emulator` to neither `why` nor `forget`. */
+function keepOnEmulator(reader: Reader): void {
+  const { run } = reader;
+  reader.run = (words) => run([...words, '--emulator']);
+}
+
+followPage('docs/reference/grants.md', {
+  [FIRST]: async (reader) => {
+    keepOnEmulator(reader);
+    reader.write('shop.yaml', reader.read().replace('workflow: []\n', `workflow:\n${reader.take()}`));
+    await reader.apply();
+  },
+  'What a member may do': (reader) => reader.after(FIRST),
+  "Remove a person's access": (reader) => reader.after(FIRST),
+  'Authoritative grants': async (reader) => {
+    keepOnEmulator(reader);
+    // A forgotten grant is like one that somebody made by hand.
+    await reader.apply(grantToEve('roles/editor'));
+    await reader.type('infra forget eve');
+    await reader.type('infra forget eve --confirm DIGEST');
+    reader.removeStep('eve');
+  },
+  'Give a role to these members and nobody else': async (reader) => {
+    await reader.apply(
+      '- { step: sales, action: google.bigquery.datasets.ensure, input: { name: sales, location: EU } }',
+    );
+    await reader.next();
+    expect(await reader.type('infra plan shop.yaml')).toContain('1 to create, 0 to change, 1 to delete');
+    await reader.type('infra apply --confirm DIGEST');
+  },
+  Groups: (reader) => reader.apply(reader.take()),
+  Lockout: async (reader) => {
+    await reader.apply(grantToEve('roles/owner') + TOPIC);
+    reader.removeStep('eve');
+  },
+});
