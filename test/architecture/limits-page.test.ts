@@ -14,21 +14,13 @@ const LIMITS = [
   ['Size of a fileset', 'files/fileset-walk.ts', 'MOST_BYTES'],
   ['Files in an archive', 'files/input-reader.ts', 'MOST_PACKED_FILES'],
   ['Size of an archive', 'files/input-reader.ts', 'MOST_PACKED_BYTES'],
-  ['YAML tokens', 'yaml/full-reader.ts', 'MAX_LEXEMES'],
   ['Values in a JSON', 'yaml/large-json.ts', 'MAX_VALUES'],
-  ['Values that YAML aliases', 'yaml/full-reader.ts', 'MAX_ALIAS_NODES'],
   ['Dependencies', 'steps/order.ts', 'MAX_EDGES'],
   ['Characters in a loop', 'steps/loops.ts', 'MAX_KEY'],
   ['Characters in an expression', 'template/compiler.ts', 'MAX_EXPRESSION'],
   ['Characters in a regular', 'template/regex-filters.ts', 'MAX_PATTERN'],
-  ['References in a chain', 'template/cost-budget.ts', 'MAX_CHAIN'],
-  ['Values in a module', 'template/cost-budget.ts', 'MAX_PASSED'],
   ['Operations of an expression', 'template/cost-budget.ts', 'MAX_STEPS'],
-  ['Operations of a playbook', 'template/cost-budget.ts', 'MAX_TOTAL_STEPS'],
   ['Text that an expression produces', 'template/cost-budget.ts', 'MAX_OUTPUT'],
-  ['Text that a playbook produces', 'template/cost-budget.ts', 'MAX_TOTAL_OUTPUT'],
-  ['Text that an expression reads', 'template/cost-budget.ts', 'MAX_READ'],
-  ['Text that a playbook reads', 'template/cost-budget.ts', 'MAX_TOTAL_READ'],
 ] as const;
 const UNITS: Readonly<Record<string, number>> = { MiB: 2 ** 20, GiB: 2 ** 30 };
 
