@@ -39,7 +39,8 @@ it("shows a workflow's delete as the loss of its executions", async () => {
 
 it("refuses a queue's delete and a new TTL by the guide's policy, and lets a TTL be removed", async () => {
   const guide = readFileSync(new URL('../../../../docs/guides/policies.md', import.meta.url), 'utf8');
-  const [, methods = '', condition = ''] = /No data is deleted .*\[(.*)\].*`\*` \| `(.*)`/.exec(guide) ?? [];
+  const [, methods = '', condition = ''] =
+    /No data is deleted\.\n.*\nmethodTypes: \[(.*)\]\ncondition: "(.*)"/.exec(guide) ?? [];
   const name = `${PROJECT}/databases/main`;
   const database = google('db', 'firestore.databases.ensure', { name, locationId: 'eur3', type: 'FIRESTORE_NATIVE' });
   const ttl = (step: string, ttlConfig: object | null) =>
@@ -51,7 +52,7 @@ it("refuses a queue's delete and a new TTL by the guide's policy, and lets a TTL
   cloud.declare([database, ttl('carts', null), ttl('orders', {})]);
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout.replace(/\s+/g, ' ')).toContain('deletes each document whose time has passed');
-  setPolicies(cloud, [policy('keep', '*', condition.replaceAll('\\|', '|'), { methodTypes: methods.split(', ') })]);
+  setPolicies(cloud, [policy('keep', '*', condition, { methodTypes: methods.split(', ') })]);
   const { plan } = await cloud.plan('--prune');
   expect(findings(plan)).toEqual([expect.stringMatching(/queues\/mail VIOLATED keep$/), 'orders VIOLATED keep']);
   expect(stepAt(plan, 'carts')).toMatchObject({ change: 'update', dangers: [] });
