@@ -128,7 +128,7 @@ describe.each([
     const { cloud, parent } = await allFound();
     const guide = readFileSync(join(ROOT, 'docs/guides/teams.md'), 'utf8').split('## If the log is lost')[1] ?? '';
     const recipe = guide.replaceAll('shop.yaml', 'playbook.yaml').replaceAll('legacy', parent);
-    const [review = '', confirm = ''] = recipe.match(/(?<=^infra ).*/gm) ?? [];
+    const [review = '', confirm = ''] = recipe.match(/(?<=^\$ infra ).*/gm) ?? [];
     expect(await cloud.report(confirm.replace('DIGEST', await cloud.digestOf(review)))).toMatchObject({ code: 0 });
     expect(await stillFound(cloud)).toEqual([parent]);
   });
