@@ -6,7 +6,7 @@ import { openStacks } from '../../support/cloud/stacks.ts';
 import { expectExit, ROOT } from '../../support/program/cli-process.ts';
 
 const PAGE = readFileSync(join(ROOT, 'docs/guides/coding-agents.md'), 'utf8');
-const [POLICY = '', COMMANDS = ''] = [...PAGE.matchAll(/```\w+\n(.*?)```/gs)].map(([, block]) => block);
+const [POLICY = '', COMMANDS = ''] = [...PAGE.matchAll(/```(?:yaml|sh)\n(.*?)```/gs)].map(([, block]) => block);
 const [PLAN = '', APPLY = ''] = COMMANDS.replaceAll('infra ', '').split('\n');
 
 const topic = { step: 'topic', action: 'google.pubsub.topics.ensure', input: { name: 'orders' } };

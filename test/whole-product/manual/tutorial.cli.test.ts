@@ -14,29 +14,44 @@ const TYPING_MS = 20_000;
 
 type Typed = Pick<Awaited<ReturnType<typeof runInfra>>, 'code' | 'stdout' | 'stderr'>;
 
+/** Line breaks differ by the terminal, and digests by the cloud. */
+const comparable = (text: string) =>
+  text
+    .replace(/\s+/g, ' ')
+    .replace(/[0-9a-f]{64}/g, 'DIGEST')
+    .trim();
+
 async function follow(folder: string, run: (line: string) => Promise<Typed>): Promise<void> {
   const playbook = join(folder, 'shop.yaml');
-  let [printed, digest] = ['', ''];
+  let digest = '';
 
   async function type(line: string) {
     const [command = '', exit = '0'] = line.split(/ +# exit /);
     const { code, stdout, stderr } = await run(command.replace('DIGEST', digest).replace('infra ', ''));
     expect(code, `${line}\n${stdout}${stderr}`).toBe(Number(exit));
     digest = digestIn(stdout);
-    printed += stdout + stderr;
+    return stdout + stderr;
   }
 
   for (const [, language, block = ''] of PAGE.matchAll(/```(\w+)\n(.*?)```/gs)) {
     if (language === 'yaml') writeFileSync(playbook, block);
-    if (language === 'text') expectQuoted(printed, block);
     if (language === 'diff') {
       const text = readFileSync(playbook, 'utf8');
       expect(text).toContain(sideOf(block, '+'));
       writeFileSync(playbook, text.replace(sideOf(block, '+'), sideOf(block, '-')));
     }
-    if (language === 'sh') {
-      printed = '';
-      for (const line of block.trim().split('\n')) await type(line);
+    if (language === 'sh') await type(block.trim());
+    for (const part of language === 'console' ? block.split(/^\$ /m).slice(1) : []) {
+      const [line = '', ...quote] = part.trimEnd().split('\n');
+      const printed = await type(line);
+      if (quote.length > 0)
+        expectQuoted(
+          comparable(printed),
+          quote
+            .flatMap((one) => one.split('…'))
+            .map(comparable)
+            .join('\n'),
+        );
     }
   }
 

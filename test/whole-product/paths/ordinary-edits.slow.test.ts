@@ -10,16 +10,17 @@ import { ROOT } from '../../support/program/cli-process.ts';
 import { Workplace } from '../interruptions/support/workplace.ts';
 import { PLAYBOOKS, type Playbook, textOf } from './support/playbooks.ts';
 
-function firstIn(page: string): Playbook {
-  const text = /^```yaml\n(.*?)^```/ms.exec(readFileSync(join(ROOT, page), 'utf8'))?.[1] ?? '';
+function firstIn(page: string, heading: string): Playbook {
+  const [, section = ''] = readFileSync(join(ROOT, page), 'utf8').split(`\n## ${heading}\n`);
+  const text = /^```yaml\n(.*?)^```/ms.exec(section)?.[1] ?? '';
   const { workflow, outputs: _outputs, ...head } = parse(text);
   return { name: page, group: 'cookbooks', head, given: [], edited: workflow, files: {} };
 }
 
 const OF_MANUAL = [
   ...PLAYBOOKS.filter(({ group }) => group === 'cookbooks'),
-  firstIn('README.md'),
-  firstIn('docs/tutorial.md'),
+  firstIn('README.md', 'A service in twenty lines'),
+  firstIn('docs/tutorial.md', '1. Declare it'),
 ];
 
 interface Edit {

@@ -18,7 +18,7 @@ const EDITS: readonly Readonly<Record<string, JsonObject>>[] = [
 ];
 
 test("the README's service is edited and reverted with exit 0, without prune and dropped_fields", async () => {
-  const [, text = ''] = /^```yaml\n(.*?)^```/ms.exec(readFileSync(join(ROOT, 'README.md'), 'utf8')) ?? [];
+  const [, text = ''] = /^```yaml\n(apiVersion.*?)^```/ms.exec(readFileSync(join(ROOT, 'README.md'), 'utf8')) ?? [];
   const { workflow, ...head } = parse(text);
   const playbook: Playbook = { name: 'README', group: 'cookbooks', head, given: [], edited: workflow, files: {} };
   const place = closeAfterwards(new Workplace({ hasProject: false, isInstant: true }));

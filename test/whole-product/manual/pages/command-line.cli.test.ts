@@ -1,0 +1,33 @@
+import { expect } from 'vitest';
+import { keepOnEmulator } from '../support/on-emulator.ts';
+import { followPage } from '../support/reader.ts';
+
+const topic = (fields = '') =>
+  `- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders, ${fields} } }`;
+
+followPage('docs/reference/command-line.md', {
+  'The command line': (reader) => reader.add(topic()),
+  'How commands find playbooks': async (reader) => {
+    keepOnEmulator(reader);
+    await reader.apply(topic());
+    await reader.rest();
+    expect(reader.printed).toContain('No drift: 1 in sync');
+  },
+  'Confirming and interrupting': async (reader) => {
+    reader.add(topic());
+    await reader.rest();
+    expect(reader.printed).toContain('Result: 1 created');
+  },
+  'What a digest covers': async (reader) => {
+    await reader.apply(topic('messageRetentionDuration: 86400s'));
+    reader.edit('86400s', '172800s');
+    await reader.type('infra plan shop.yaml');
+    reader.edit('172800s', '259200s');
+  },
+  'A stored plan and changed files': async (reader) => {
+    reader.add(topic('labels: { release: "{{ workload.tag }}", team: "{{ workload.team }}" }'));
+    reader.write('prod.yaml', 'team: shop\n');
+    await reader.rest();
+    expect(await reader.type('infra show orders --emulator')).toMatch(/release: v2\s+team: shop/);
+  },
+});

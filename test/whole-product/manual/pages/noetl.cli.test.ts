@@ -1,0 +1,3 @@
+import { followPage } from '../support/reader.ts';
+
+followPage('docs/guides/noetl.md', { 'Coming from NoETL': (reader) => reader.write('facts.jsonl', '') });
