@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { followPage, type Reader } from '../support/reader.ts';
+import { followPage } from '../support/reader.ts';
 
 const FIRST = 'Grants, groups and revocations';
 const TOPIC = '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders } }';
@@ -10,22 +10,14 @@ const grantToEve = (role: string) => `
   input: { project_id: acme-shop, role: ${role}, member: "user:eve@acme.example" }
 `;
 
-/** The reader adds `--emulator` to neither `why` nor `forget`. */
-function keepOnEmulator(reader: Reader): void {
-  const { run } = reader;
-  reader.run = (words) => run([...words, '--emulator']);
-}
-
 followPage('docs/reference/grants.md', {
   [FIRST]: async (reader) => {
-    keepOnEmulator(reader);
     reader.write('shop.yaml', reader.read().replace('workflow: []\n', `workflow:\n${reader.take()}`));
     await reader.apply();
   },
   'What a member may do': (reader) => reader.after(FIRST),
   "Remove a person's access": (reader) => reader.after(FIRST),
   'Authoritative grants': async (reader) => {
-    keepOnEmulator(reader);
     // A forgotten grant is like one that somebody made by hand.
     await reader.apply(grantToEve('roles/editor'));
     await reader.type('infra forget eve');
