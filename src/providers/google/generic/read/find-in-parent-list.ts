@@ -11,6 +11,7 @@ import { resourceIn } from '../model/step-resource.ts';
 import { projectNumber } from './project-number-lookups.ts';
 
 // Reads many resources of one parent by its list. A list may lag, so no update or delete relies on it.
+// A create may: if Google's refusal of it is then lost, the log can wrongly say that the stack created the resource.
 
 /** One page is read per this many declared resources, so a huge collection costs at most a fifth more requests. */
 const RESOURCES_WORTH_A_PAGE = 5;
