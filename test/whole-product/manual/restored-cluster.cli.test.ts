@@ -10,8 +10,8 @@ import { adviceOn, commandsIn } from '../../support/scenes/reading-advice.ts';
 import { stored } from '../../support/yandex-services/steps.ts';
 
 const TITLE = 'Switch to a restored cluster';
-const GUIDE = readFileSync(join(ROOT, 'docs/guides/drift.md'), 'utf8');
-const RECIPE = GUIDE.split('\n### ').find((section) => section.startsWith(TITLE)) ?? '';
+const GUIDE = readFileSync(join(ROOT, 'docs/reference/yandex-services.md'), 'utf8');
+const RECIPE = GUIDE.split(/\n#+ /).find((section) => section.startsWith(TITLE)) ?? '';
 const [RESTORE = [], RELEASE = [], SWITCH = [], DELETE = []] = [...RECIPE.matchAll(/```sh\n(.*?)```/gs)].map(
   ([, block = '']) =>
     block
@@ -105,7 +105,7 @@ async function openWorstDay(restoreCopies: boolean) {
   return { cloud, person, old, filled, type };
 }
 
-const SEE = `See "${TITLE}" in docs/guides/drift.md`;
+const SEE = `See "${TITLE}" in docs/reference/yandex-services.md`;
 const hintOf = async (person: Person) => adviceOn(await person.plan())?.hint ?? '';
 
 test.each([

@@ -23,4 +23,4 @@ export const userNameRule = unreserved(
 );
 export const databaseNameRule = unreserved(postgresNameRule, /^(postgres|template[01])$/);
 
-export const SEE_RESTORE = 'See "Switch to a restored cluster" in docs/guides/drift.md of infra.';
+export const SEE_RESTORE = 'See "Switch to a restored cluster" in docs/reference/yandex-services.md of infra.';
