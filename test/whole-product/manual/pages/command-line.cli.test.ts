@@ -1,5 +1,4 @@
 import { expect } from 'vitest';
-import { keepOnEmulator } from '../support/on-emulator.ts';
 import { followPage } from '../support/reader.ts';
 
 const topic = (fields = '') =>
@@ -8,7 +7,6 @@ const topic = (fields = '') =>
 followPage('docs/reference/command-line.md', {
   'The command line': (reader) => reader.add(topic()),
   'How commands find playbooks': async (reader) => {
-    keepOnEmulator(reader);
     await reader.apply(topic());
     await reader.rest();
     expect(reader.printed).toContain('No drift: 1 in sync');

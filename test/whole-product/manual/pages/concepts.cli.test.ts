@@ -1,10 +1,8 @@
-import { keepOnEmulator } from '../support/on-emulator.ts';
 import { followPage } from '../support/reader.ts';
 
 const APPLIED = 'Plan, digest, apply';
 
 followPage('docs/concepts.md', {
-  'Playbooks and steps': keepOnEmulator,
   [APPLIED]: (reader) => reader.after('Playbooks and steps'),
   'The log, stacks and ownership': (reader) => reader.after(APPLIED),
   'What leaves the playbook leaves the cloud': async (reader) => {

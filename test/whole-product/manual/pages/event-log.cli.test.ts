@@ -1,12 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { keepOnEmulator } from '../support/on-emulator.ts';
 import { followPage, type Reader } from '../support/reader.ts';
 
 const TOPIC = '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders } }';
 const LOG = '.infra/emulator/eventlog.jsonl';
 
 async function applied(reader: Reader): Promise<void> {
-  keepOnEmulator(reader);
   await reader.apply(TOPIC);
 }
 

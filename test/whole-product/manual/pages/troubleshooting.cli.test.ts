@@ -1,12 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { thisProcess } from '../../../../src/eventlog/leases/lock-holder.ts';
-import { keepOnEmulator } from '../support/on-emulator.ts';
 import { followPage, type Reader } from '../support/reader.ts';
 
 /** The topic is applied, and then its step is edited. */
 async function editedTopic(reader: Reader): Promise<void> {
-  keepOnEmulator(reader);
   await reader.apply(
     '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders, messageRetentionDuration: 86400s } }',
   );
