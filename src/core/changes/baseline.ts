@@ -9,7 +9,7 @@ import type { Omission } from './ignored-by-drift.ts';
 import type { FormerValue, Undo } from './reverts.ts';
 
 // Baselines let `drift` notice changes in fields that no step declares. For each such settable field, a fact remembers
-// a mark: the value, with its free strings replaced by fingerprints. docs/guides/drift.md has the rules.
+// a mark: the value, with its free strings replaced by fingerprints. drift-verdict.ts judges each change.
 
 /** A live field that no step declares. */
 export interface Setting {

@@ -8,8 +8,7 @@ import { runInfra } from '../../support/program/cli-host.ts';
 
 const ID = PROJECT.replace('projects/', '');
 const SECRET = `${PROJECT}/secrets/key`;
-const PAGE = readFileSync(new URL('../../../docs/guides/drift.md', import.meta.url), 'utf8');
-const SECTION = PAGE.split("## What the nightly jobs don't see")[1] ?? '';
+const PAGE = readFileSync(new URL('../../../docs/guides/drift-limits.md', import.meta.url), 'utf8');
 const OWNED = [
   google('key', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } }),
   google('files', 'storage.buckets.ensure', { name: 'acme-files', project: ID, location: 'US' }),
@@ -53,13 +52,13 @@ const ROWS: readonly Row[] = [
 ];
 
 test('each step that the list names exists', async () => {
-  const actions = [...SECTION.matchAll(/`((?:google|yandex)\.[\w.]+)`/g)].map(([, action = '']) => action);
+  const actions = [...PAGE.matchAll(/`((?:google|yandex)\.[\w.]+)`/g)].map(([, action = '']) => action);
   expect(actions.length).toBeGreaterThan(ROWS.length);
   for (const action of actions) expect((await runInfra(['explain', action])).code, action).toBe(0);
 });
 
 test.each(ROWS)('only a step of $action watches its part of a project', async ({ action, input, change }) => {
-  expect(SECTION).toContain(`\`google.${action}\``);
+  expect(PAGE).toContain(`\`google.${action}\``);
   const cloud = await openProject();
   cloud.declare([...OWNED, google('watcher', action, input)]);
   await cloud.applied();

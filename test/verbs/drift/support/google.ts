@@ -25,7 +25,7 @@ import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type Edit, editsAt, type FixtureCloud, type Owned } from './edits.ts';
 
 const DEEPEST = 4;
-const GUIDE = readFileSync(join(ROOT, 'docs/guides/drift.md'), 'utf8');
+const GUIDE = readFileSync(join(ROOT, 'docs/guides/drift-limits.md'), 'utf8');
 const PERIMETERS = 'accesscontextmanager.accessPolicies.servicePerimeters';
 const OTHER_FOLDER = 'folders/900';
 /** Google takes no condition on these. */
@@ -160,7 +160,7 @@ export function isNamedInGuide(path: string): boolean {
   return GUIDE.includes(`\`${path.replace(/.*\./, '')}\``);
 }
 
-/** The exceptions of docs/guides/drift.md, and the fields that say which resource it is or whether it is deleted. */
+/** The exceptions of docs/guides/drift-limits.md, and the fields that say which resource it is or whether it is deleted. */
 function isExcepted(field: Field): boolean {
   const { path, rules } = field;
   const isNamesOnly =
