@@ -6,7 +6,7 @@ import { PERSON, signIn } from '../../support/scenes/personal-login.ts';
 import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
 
 const read = (page: string) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8');
-const [, FIRST_RUN = ''] = /## A first run(.*?)\n## /s.exec(read('README.md')) ?? [];
+const [, FIRST_RUN = ''] = /## Watch what Terraform manages(.*?)\n## /s.exec(read('README.md')) ?? [];
 const [, BY_HAND = ''] = /## Import a project(.*?)\n## /s.exec(read('docs/guides/existing-resources.md')) ?? [];
 const commandsIn = (text: string) => [...text.matchAll(/^infra (.*?) *(?:#.*)?$/gm)].map(([, command = '']) => command);
 const GUIDE = read('docs/guides/watching-terraform.md');
@@ -16,7 +16,10 @@ const bindingsOn = (place: RegExp) =>
     .filter((row) => place.test(row.split('|')[1] ?? ''))
     .flatMap((row) => row.match(/roles\/[\w.]+/g) ?? [])
     .map((role) => ({ role, members: [PERSON] }));
-const COMMANDS = commandsIn(BY_HAND);
+/** Without a terminal, `adopt` runs a second time, as the page says. */
+const COMMANDS = commandsIn(BY_HAND.replaceAll(/\\\n */g, '').replaceAll(/^\$ /gm, '')).flatMap((command) =>
+  command.startsWith('adopt') ? [command, `${command} --confirm DIGEST`] : command,
+);
 const TOPIC = '/v1/projects/acme-shop/topics/orders';
 const SERVICES = '/v2/projects/acme-shop/locations/europe-west1/services';
 
