@@ -101,10 +101,11 @@ async function goBack(team, code) {
   await team.runAll([...checks, ...forgets, checks.at(-1)]);
 }
 
-/** The lines of each `sh` block in a section of the guide. */
+/** The commands of each `sh` block in a section of the guide, with the sandbox's credential for a gcloud login. */
 function commandsOf(heading) {
   const section = GUIDE.split(/^## /m).find((one) => one.startsWith(`${heading}\n`));
-  return [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block.trim().split(/\n */));
+  const typed = section.replaceAll(/\\\n */g, '').replaceAll('--credential gcp_adc', '--credential reader');
+  return [...typed.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block.trim().split(/\n */));
 }
 
 /** A shell in Terraform's folder, in which `infra` reads the emulator. */

@@ -5,16 +5,16 @@ import type { AddressInfo } from 'node:net';
 import { execa, execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { FakeForge, FORGE_TOKEN } from '../../support/ci/forge.ts';
-import { expectExit } from '../../support/cloud/google.ts';
-import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { closeAfterwards } from '../../support/opened.ts';
-import { expectQuoted } from '../../support/program/quoted-output.ts';
-import { beside, openBackOffice, READER, reportBeside, stateOf } from '../../support/scenes/terraform-states.ts';
-import { byHand, SHOP } from '../../support/scenes/watching.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { FakeForge, FORGE_TOKEN } from '../../../support/ci/forge.ts';
+import { expectExit } from '../../../support/cloud/google.ts';
+import { rewinding } from '../../../support/cloud/shared-set-up.ts';
+import { closeAfterwards } from '../../../support/opened.ts';
+import { beside, openBackOffice, READER, reportBeside, stateOf } from '../../../support/scenes/terraform-states.ts';
+import { byHand, SHOP } from '../../../support/scenes/watching.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { followPage, type Reader } from '../support/reader.ts';
 
-const GUIDE = readFileSync(new URL('../../../docs/guides/watching-terraform.md', import.meta.url), 'utf8');
+const GUIDE = readFileSync(new URL('../../../../docs/guides/watching-terraform.md', import.meta.url), 'utf8');
 const withoutLogin = (line: string) => line.replace(/^infra | --credential gcp_adc/g, '');
 
 const changed = rewinding(async () => {
@@ -37,15 +37,26 @@ const changed = rewinding(async () => {
   return cloud;
 });
 
-test('the guide quotes both reports as the program prints them', async () => {
+/** The reader works in the folder of the cloud that Ann and Bob have changed. */
+async function besideTerraform(reader: Reader): Promise<void> {
   const cloud = await changed();
-  const quotes = [...GUIDE.matchAll(/```text\n\$ (.*?)\n(.*?)```/gs)];
-  expect(quotes).toHaveLength(2);
-  for (const [, line = '', quote = ''] of quotes) {
-    const ended = await beside(cloud, withoutLogin(line));
-    expectExit(ended, 2);
-    expectQuoted(ended.stdout.replaceAll(/\d+ minutes? ago/g, 'just now'), quote);
-  }
+  reader.folder = cloud.folder;
+  reader.run = async (words) => {
+    const ended = await beside(cloud, withoutLogin(words.join(' ')));
+    return { ...ended, stdout: ended.stdout.replaceAll(/\d+ minutes? ago/g, 'just now') };
+  };
+}
+
+followPage('docs/guides/watching-terraform.md', {
+  "What has changed behind Terraform's back?": besideTerraform,
+  'What is in no state?': besideTerraform,
+  'Undo or ignore a change': async (reader) => {
+    await besideTerraform(reader);
+    await reader.next();
+    reader.edit('module.trial*', 'google_compute_firewall.allow', 'infra.yaml');
+    expect(await reader.type('infra drift --from-terraform gs://acme-tfstate/')).toContain('1 ignored');
+  },
+  'Import blocks': besideTerraform,
 });
 
 test("the guide's nightly job opens an issue for each", async () => {
