@@ -1,4 +1,4 @@
-// Follows "A vendor's key" in docs/ci.md: the edits of the pipeline are read from the manual.
+// Follows "A vendor's key" in docs/ci.md, and its like for GitLab: the edits of the pipeline are read from the manual.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,8 +11,8 @@ import { infraInside } from '../../support/program/cli-host.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const SECTION = /### A vendor's key\n(.*?)\n## /s.exec(readFileSync(join(ROOT, 'docs/ci.md'), 'utf8'))?.[1] ?? '';
-const [ON_GITHUB, ON_GITLAB] = [...SECTION.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => parse(text));
+const ON_GITHUB = blockUnder('docs/ci.md', "A vendor's key");
+const ON_GITLAB = blockUnder('docs/guides/gitlab.md', 'Give a job a secret');
 const KEY = 'madeup-4f9a1c';
 
 const PLAYBOOK = `apiVersion: infra/v1
@@ -35,6 +35,11 @@ workflow:
     action: google.secretmanager.secrets.versions.ensure
     input: { secret: "{{ steps.secret.resource.name }}", data: "{{ env.STRIPE_KEY }}" }
 `;
+
+function blockUnder(page: string, heading: string) {
+  const [, section = ''] = readFileSync(join(ROOT, page), 'utf8').split(`# ${heading}\n`);
+  return parse(/```yaml\n(.*?)```/s.exec(section)?.[1] ?? '');
+}
 
 function followRecipe(cwd: string, kind: ForgeKind): void {
   const file = join(cwd, kind === 'github' ? '.github/workflows/infra.yml' : '.gitlab-ci.yml');

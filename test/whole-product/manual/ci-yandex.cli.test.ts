@@ -1,4 +1,4 @@
-// Follows docs/ci.md on Yandex Cloud, and the recipe for Terraform's states. Each job has only its bootstrap's roles.
+// Follows docs/guides/yandex-pipeline.md, with its recipe for Terraform. Each job has only its bootstrap's roles.
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ import { stateText } from '../../support/yandex-services/terraform.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 
-const GUIDE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8').replace(/^.*### On Yandex Cloud/s, '');
+const GUIDE = readFileSync(join(ROOT, 'docs/guides/yandex-pipeline.md'), 'utf8');
 const HOME = onPage(/--folder-id (\w+)/);
 const FEDERATION = 'iam workload-identity oidc federation';
 const NIGHT = { name: 'schedule' } as const;
@@ -35,7 +35,7 @@ const INCOMPLETE = /warning[[:]|could not|UNCHECKED/i;
 
 function onPage(pattern: RegExp): string {
   const found = pattern.exec(GUIDE)?.[1];
-  if (found === undefined) throw new Error(`docs/ci.md has nothing like ${pattern}.`);
+  if (found === undefined) throw new Error(`The guide has nothing like ${pattern}.`);
   return found.replace(/ \\\n +/, ' ');
 }
 
@@ -68,7 +68,7 @@ async function openRepository(flags = '') {
     return output;
   };
   remove('playbook.yaml', '.config');
-  await asPerson(`${onPage(/```sh\ninfra (init [^`]*)\n```/)} --source ./../infra.tgz${flags}`);
+  await asPerson(`${onPage(/\$ infra (init .*\n.*)/)} --source ./../infra.tgz${flags}`);
   return { cloud, cwd, forge, yandex, outputs, remove, asPerson, applyBootstrap, run, pass };
 }
 

@@ -1,4 +1,4 @@
-// Follows docs/ci.md, on a free plan: the commands, playbooks and edits are read from the manual.
+// Follows docs/ci.md and docs/guides/gitlab.md, on a free plan: the commands, playbooks and edits are read from the manual.
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -14,7 +14,7 @@ import { infraInside } from '../../support/program/cli-host.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const PAGES = ['docs/ci.md', 'docs/guides/pipeline-roles.md'];
+const PAGES = ['docs/ci.md', 'docs/guides/gitlab.md'];
 const MANUAL = PAGES.map((page) => readFileSync(join(ROOT, page), 'utf8')).join('\n');
 const SERVICE = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
 const accountOf = (identity: string) => `infra-${identity}-4711@acme-ci.iam.gserviceaccount.com`;
@@ -74,9 +74,9 @@ async function followPage(kind: ForgeKind, hasProject: boolean, workflow?: strin
   });
   const admin = { cwd, env: await as('admin'), now, timing };
 
-  const init = onPage(/```sh\ninfra (init --ci github [^`]*)\n```/).replace(/ \\\n +/, ' ');
-  await succeed(`${init.replace('github', kind)} --source ./../infra.tgz`, admin);
-  const unavailable = onPage(new RegExp(`\\| ${kind} Free.*Delete each line with \`(.*?)\``, 'i'));
+  const init = onPage(new RegExp(`\\$ infra (init --ci ${kind} .*\n.*)`)).replace(/ \\\n +/, ' ');
+  await succeed(`${init} --source ./../infra.tgz`, admin);
+  const unavailable = onPage(new RegExp(`${kind} Free.*Delete each line with \`(.*?)\``, 'i'));
   edit(cwd, 'bootstrap.yaml', new RegExp(`.*${unavailable}.*\n`, 'g'), '');
   if (kind === 'github') edit(cwd, '.github/workflows/infra.yml', / +environment: .*\n/g, '');
   writeFileSync(join(cwd, 'playbook.yaml'), SERVICE);

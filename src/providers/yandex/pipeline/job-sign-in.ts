@@ -1,5 +1,13 @@
 // Keyless sign-in: `infra ci` trades the job's ID token for a service account's IAM token. The provider never does.
 // That token lasts up to 12 hours, so it is not renewed.
+//
+// The pipeline assumes these things, which Yandex does not document. After each comes what happens if it is wrong.
+// - Each version of `yc` has a download address, as package managers assume. The install step fails.
+// - `yc` takes a token beside an empty profile. The first read fails.
+// - Object Storage honours a conditional write that has a Bearer token. The apply fails with LOG_UNAVAILABLE.
+// - The derived roles allow all that `infra` sends. A job is refused, or its digest is stale.
+// - `yc` prints federations and credentials with the field names of the API. The bootstrap fails.
+// The form of a refused token exchange is undocumented too.
 import { steadyBackoff } from '../../../core/backoff.ts';
 import { advice, finished } from '../../../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';

@@ -1,4 +1,4 @@
-// Decides which roles a pipeline is granted on which folders. docs/guides/pipeline-roles.md has the rules.
+// Decides which roles a pipeline is granted on which folders. docs/guides/yandex-pipeline.md explains them to users.
 
 import {
   type AccessEntry,
