@@ -133,6 +133,7 @@ interface BranchGuard {
 function guardByCloud({ bootstrapFile, approvals }: Names): BranchGuard {
   return {
     values: {
+      settingsPage: 'docs/ci.md',
       planKeys: [],
       watchKeys: [],
       checkPermissions: 'contents: read, id-token: write',
@@ -152,6 +153,7 @@ function guardByGithub({ bootstrapFile, approvals }: Names, branch: string): Bra
   const risk = 'or any branch can sign in as their service accounts';
   return {
     values: {
+      settingsPage: 'docs/guides/yandex-pipeline.md',
       planEnvironment,
       watchEnvironment,
       planKeys: [`environment: ${planEnvironment}`],

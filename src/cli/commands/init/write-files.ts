@@ -15,6 +15,7 @@ import { playbookSchemaText } from '../schema/playbook.ts';
 import { type AccessUpdate, updateAccess } from './access.ts';
 import {
   ANSWER_KEYS,
+  type Answers,
   type Ask,
   addPipelineHint,
   answerWarnings,
@@ -117,7 +118,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
       ...(await ignoredAnswerWarnings(host.cwd, flags, answers, { files: scaffold, answered })),
       ...answerWarnings(answers),
       ...(await branchWarnings(host.cwd, answers.branch, withBranch)),
-      ...(created.length > 0 && access !== null ? variableWarnings(access) : []),
+      ...(created.length > 0 && access !== null ? variableWarnings(access, answers) : []),
     ],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,
@@ -127,11 +128,12 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
 }
 
 /** A new pipeline's jobs have no config.yaml, so their templates read no environment variable. */
-function variableWarnings({ usedEnv, applyOnlyEnv }: AccessUpdate): readonly string[] {
+function variableWarnings({ usedEnv, applyOnlyEnv }: AccessUpdate, { ci }: Answers): readonly string[] {
+  const page = ci === 'gitlab' ? 'docs/guides/gitlab.md' : 'docs/ci.md';
   const warning = (names: readonly string[], whoNeeds: string) =>
     names.length === 0
       ? []
-      : `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}${whoNeeds} each variable, and a config.yaml that lists it under expose_env, or under public_env if it is no secret: docs/ci.md of infra shows how.`;
+      : `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}${whoNeeds} each variable, and a config.yaml that lists it under expose_env, or under public_env if it is no secret: ${page} of infra shows how.`;
   return [
     warning(usedEnv, ". The pipeline's jobs need"),
     warning(applyOnlyEnv, ' just to add secret versions. Only the apply job needs'),

@@ -3,7 +3,7 @@
 # The matrices have one line for each comment: keep them alike, also in infra-drift.yml. __matrixNote__
 # The second checkout is the protected branch before the merge: policies, exempt, environments and ephemeral come from there. Protect this file too.
 #
-# Make these settings on GitHub, once. docs/ci.md of infra explains them.
+# Make these settings on GitHub, once. __settingsPage__ of infra explains them.
 __settings__
 name: infra
 

@@ -1,7 +1,7 @@
 # Plans each merge request, applies the reviewed digest after the merge, and on a schedule looks for drift and for what nobody owns.
 # __bootstrap__.yaml creates the bucket and the identities.
 #
-# Make these settings on GitLab, once. docs/ci.md of infra explains them.
+# Make these settings on GitLab, once. docs/guides/gitlab.md of infra explains them.
 __settings__
 
 # Once a merge request has a pipeline of its own, GitLab checks only that one.
