@@ -61,7 +61,7 @@ export const LIMITS: Readonly<Record<string, Limit>> = {
   },
   'a kept resource that keeps its source': {
     page: 'docs/reference/deletion.md',
-    sentence: '- each resource whose step it read a value from;',
+    sentence: 'A step also uses each resource whose step it read a value from.',
     excuses: ({ sources, isNewUse }, { command, lines }) =>
       isNewUse &&
       command.endsWith('with protection') &&
