@@ -123,6 +123,7 @@ const createAgain: CallsFor = () => [
   { method: { path: 'projects/*/metricDescriptors' }, content: (after) => ({ body: after }) },
 ];
 
+// Google accepts a second create. So if the response to a create is lost, an older descriptor can be taken for ours.
 const metricDescriptor = refine('monitoring.metricDescriptors', {
   shortForm: { labelTest: () => () => false },
   loses: 'its time series',

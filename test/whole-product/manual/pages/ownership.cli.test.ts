@@ -1,0 +1,30 @@
+import { expect } from 'vitest';
+import { BUCKET, givenUnowned, onEmulatorsLog, planOf, topics } from '../support/lives.ts';
+import { followPage, type Reader } from '../support/reader.ts';
+
+async function withStagingOnProd(reader: Reader) {
+  await reader.apply(topics('orders'));
+  reader.write('staging.yaml', reader.read().replaceAll(': shop', ': staging'));
+}
+
+followPage('docs/reference/ownership.md', {
+  Ownership: async (reader) => {
+    onEmulatorsLog(reader);
+    await reader.apply(topics('orders') + BUCKET);
+  },
+  'Adopting a found resource': async (reader) => {
+    await givenUnowned(reader, 'orders');
+    await reader.apply(topics('orders'));
+    await reader.rest();
+    expect(await reader.type('infra destroy shop.yaml')).toContain('Result: 1 deleted');
+  },
+  'Stacks are isolated': withStagingOnProd,
+  'Several stacks, one resource': async (reader) => {
+    await withStagingOnProd(reader);
+    await reader.rest();
+    expect(await planOf(reader)).toContain('OTHER_STACK');
+    await reader.apply();
+    expect(await reader.type('infra destroy staging.yaml')).not.toContain('1 deleted');
+    expect(await reader.type('infra destroy shop.yaml')).toContain('1 deleted');
+  },
+});
