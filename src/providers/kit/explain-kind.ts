@@ -68,3 +68,7 @@ function typeOf(input: InputField): string {
   if (schema.enum !== undefined) return schema.enum.join(' | ');
   return schema.type === 'object' ? 'map' : String(schema.type ?? 'any');
 }
+
+export function protectionTrait(isProtected: boolean): string {
+  return isProtected ? 'protected by default' : 'not protected by default';
+}

@@ -4,7 +4,15 @@ import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import { lastKey } from '../../../core/text/last-part.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { effectTraits } from '../../kit/edit-effects.ts';
-import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explain-kind.ts';
+import {
+  examplesIn,
+  inOrderOfUse,
+  inputAt,
+  membersOf,
+  NO_EXAMPLE,
+  protectionTrait,
+  rowOf,
+} from '../../kit/explain-kind.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction, RULE_BOOK } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
@@ -157,6 +165,7 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
   const facts = {
     actions: names,
     keys: keysOf(main.spec.name),
+    traits: main.spec.kind === 'read' ? [] : [protectionTrait(main.resource?.traits?.protectedByDefault === true)],
     ...(notes === undefined ? {} : { notes: [notes] }),
     immutable_fields: immutable,
     limits: limitsOf(collections, main.resource?.coversMethods),
@@ -169,7 +178,7 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
 }
 
 function explainGeneric(
-  { api, actions, notes }: GenericDefinition,
+  { api, actions, notes, traits }: GenericDefinition,
   path: readonly string[],
   version: string,
   describe?: Describe,
@@ -194,8 +203,8 @@ function explainGeneric(
   const memberRow = (outer: Field, key: string) => {
     const one = outer.at(key);
     const short = [referenceTrait(profileOf(one).refersTo) ?? []].flat();
-    const traits = [...traitsOf(one, collection, api), ...limitWords(outer, key), ...short];
-    const row = withKeys({ name: one.path, type: typeOf(one), traits });
+    const words = [...traitsOf(one, collection, api), ...limitWords(outer, key), ...short];
+    const row = withKeys({ name: one.path, type: typeOf(one), traits: words });
     return { ...row, ...explainedDefault(one), description: describe?.(outer, key) };
   };
   const rows = members.map((key) => memberRow(object, key));
@@ -212,6 +221,7 @@ function explainGeneric(
     names: collections.map(({ pattern }) => showPattern(pattern)),
     short_inputs: shortInputsOf(api),
     keys: keysOf(main, collection),
+    traits: actions.every(({ kind }) => kind === 'read') ? [] : [protectionTrait(traits?.protectedByDefault === true)],
     short_references: completedFields(api.rules.references),
     found_by:
       mayOmitName(collection) && collection.create?.carries === undefined

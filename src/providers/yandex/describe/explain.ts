@@ -13,6 +13,7 @@ import {
   inputAt,
   membersOf,
   NO_EXAMPLE,
+  protectionTrait,
   rowOf,
 } from '../../kit/explain-kind.ts';
 import { ACTIONS, ALL_KINDS, kindName } from '../actions.ts';
@@ -51,10 +52,7 @@ function explainKind(definition: KindDefinition): Explanation {
   const notes = NOTES[kindName(definition)];
   const facts = {
     actions: [...ACTIONS.values()].filter((action) => action.definition === definition).map(({ spec }) => spec.name),
-    traits: [
-      ...(data === 'protected' ? ['protected by default'] : []),
-      ...(isSlow ? ['waits for long operations'] : []),
-    ],
+    traits: [protectionTrait(data === 'protected'), ...(isSlow ? ['waits for long operations'] : [])],
     own_results: [...outputs, ...(definition.isAccount ? ['member'] : [])],
     immutable_fields: fields.filter(isImmutable).flatMap(inputKeysOf),
     ...(notes && { notes }),

@@ -98,3 +98,16 @@ it('keeps results and whole enums among the fields of the JSON', async () => {
     ]),
   );
 });
+
+it.each([
+  ['google.storage.buckets', true],
+  ['google.cloudresourcemanager.projects', true],
+  ['google.cloudidentity.groups.ensure', true],
+  ['google.pubsub.topics', false],
+  ['google.iam.bindings', false],
+  ['yandex.compute.disk', true],
+  ['yandex.vpc.network', false],
+])('says whether %s is protected by default', async (kind, isProtected) => {
+  const { stdout } = await (await openCloudInside()).run(['explain', kind]);
+  expect(stdout).toContain(`Traits: ${isProtected ? '' : 'not '}protected by default`);
+});
