@@ -1,5 +1,9 @@
-// Describes the keys of a playbook, from the tables that check them and that the manual prints.
+// Describes the keys of a playbook, of infra.yaml and of config.yaml, from the tables that check them.
 import * as z from 'zod/mini';
+import { ENVIRONMENT_KEYS } from '../../../playbook/config/environments.ts';
+import { PROJECT_KEYS } from '../../../playbook/config/project.ts';
+import { STACK_KEYS } from '../../../playbook/config/stacks.ts';
+import { CALLER_KEYS } from '../../../playbook/config/user-config.ts';
 import { INPUT_KEYS } from '../../../playbook/modules/input-keys.ts';
 import { GUARD } from '../../../playbook/syntax/guard.ts';
 import { DEFAULTS_KEYS, LOOP_KEYS, ROOT_KEYS, SHORT_STEP_KEYS, TOOL_KEYS } from '../../../playbook/syntax/keys.ts';
@@ -29,6 +33,10 @@ const MAPPINGS: readonly Mapping[] = [
   { noun: 'metadata', names: ['metadata'], keys: { name: { description: ROOT_KEYS.metadata.description } } },
   { noun: 'a fileset', names: ['filesets'], keys: keysOfSchema(FILESET) },
   { noun: 'a guard', names: ['guard'], keys: keysOfSchema(GUARD) },
+  { noun: 'infra.yaml', names: [], keys: PROJECT_KEYS },
+  { noun: 'a stack in infra.yaml', names: ['stacks'], keys: STACK_KEYS },
+  { noun: 'an environment in infra.yaml', names: ['environments'], keys: ENVIRONMENT_KEYS },
+  { noun: 'config.yaml', names: [], keys: CALLER_KEYS },
 ];
 
 const NO_EFFECT = 'It belongs to the workflow tool NoETL, and has no effect.';

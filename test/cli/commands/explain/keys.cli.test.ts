@@ -28,6 +28,12 @@ test.each([
   ['defaults.prune', /^prune: a key of defaults/],
   ['require_org', /a key of a guard.*organisation number/s],
   ['ignore_file', /a key of a fileset.*\.gitignore/s],
+  ['exclusive', /^exclusive: a key of infra\.yaml\n.*another stack's resource/s],
+  ['expose_env', /^expose_env: a key of config\.yaml\n.*secret environment variables/s],
+  ['public_env', /^public_env: a key of config\.yaml\n.*plain values/s],
+  ['ephemeral', /^ephemeral: a key of a stack in infra\.yaml\n/],
+  ['environments', /a key of infra\.yaml.*The keys of an environment in infra\.yaml:.* after/s],
+  ['eventlog', /a key of infra\.yaml.*a key of config\.yaml/s],
   ['retry', /has no effect/],
   ['secret', /an input's declaration.*google\.secretmanager\.secrets/s],
 ])('explains %s', async (subject, text) => {
