@@ -26,6 +26,13 @@ const ROLE_TABLES = `The names of Google's roles, and of their permissions, come
 
 ${readFileSync(new URL('./iam-dataset-licence.txt', import.meta.url), 'utf8')}`;
 
+const SERVICE_AGENTS = `The addresses of Google's service agents come from https://cloud.google.com/iam/docs/service-agents,
+by Google LLC, under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/
+
+They were extracted by https://github.com/GoogleCloudPlatform/cloud-foundation-fabric, at commit 11c1d2488,
+which is under the Apache License 2.0. Firebase's management account and two older google.com addresses were added.
+`;
+
 /** Words that only the full text of each licence has. A notice that merely links to its licence lacks them. */
 const TERMS: Readonly<Record<string, string>> = {
   'Apache-2.0': 'TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION',
@@ -39,7 +46,7 @@ const APACHE = readFileSync(new URL('../../LICENSE', import.meta.url), 'utf8');
 
 /** The licence texts of the bundled packages, which must ship with their code. Throws if a text is not found. */
 export function thirdPartyLicences(packages: readonly Package[]): string {
-  return [...packages.map(noticeOf), ROLE_TABLES, PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
+  return [...packages.map(noticeOf), ROLE_TABLES, SERVICE_AGENTS, PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
 }
 
 function noticeOf(found: Package): string {

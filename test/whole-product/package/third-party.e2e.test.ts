@@ -72,6 +72,10 @@ describe('the licence notices', () => {
     expect(whole).toEqual([...bundledReleases(), "The names of Google's roles"]);
   });
 
+  it("credit Google's list of service agents", () => {
+    expect(thirdPartyLicences([])).toMatch(/docs\/service-agents.*Google LLC.*CC BY 4\.0.*cloud-foundation-fabric/s);
+  });
+
   it('take the text from the README or the code of a package without a licence file', () => {
     expect(noticeOf('pg-types')).toMatch(/Brian M\. Carlson.*Permission is hereby granted/s);
     expect(noticeOf('@bufbuild/protobuf')).toMatch(/Buf Technologies.*Google Inc.*Redistribution.*END OF TERMS/s);
