@@ -1,49 +1,34 @@
 // Follows docs/guides/landing-zone.md: it makes the edits, runs the commands and reads their output.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { copyFixture, fixture } from '../../support/cloud/fixtures.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { openRealisticCloud } from '../../support/cloud/realistic.ts';
-import { ROOT } from '../../support/program/cli-process.ts';
-import { expectQuoted, sideOf } from '../../support/program/quoted-output.ts';
 import { applyInOneRun, SLOW } from '../../support/scenes/realistic.ts';
+import { sectionsOf, wholePage } from './support/reader.ts';
 
 const NAME = 'landing-zone';
-const PAGE = readFileSync(join(ROOT, 'docs/guides/landing-zone.md'), 'utf8');
+const PAGE = 'docs/guides/landing-zone.md';
 const STACKS = Object.keys(parse(fixture(NAME, 'infra.yaml')).stacks);
 const DATA = 'data/projects.yaml';
 
-/** The blocks of code under a heading, or of the whole page. */
-function blocksOf(heading?: string) {
-  const text = heading === undefined ? PAGE : (PAGE.split('\n## ').find((one) => one.startsWith(heading)) ?? '');
-  const blocks = [...text.matchAll(/```(\w+)\n(.*?)```/gs)].map(([, language, block = '']) => ({ language, block }));
-  expect(blocks).not.toEqual([]);
-  return blocks;
-}
-
-/** `leftOut` are words of the commands that are not typed. */
+/** Follows one section, or the whole page. `leftOut` are words of the commands that are not typed. */
 async function follow(cloud: Cloud, heading: string | undefined, leftOut: readonly string[]): Promise<void> {
-  let digest = '';
-  for (const { language, block } of blocksOf(heading)) {
-    if (language === 'diff') {
-      const [before, after] = [sideOf(block, '+'), sideOf(block, '-')];
-      const file = before.includes('defaults:') ? 'infra.yaml' : DATA;
-      expect(cloud.readText(file)).toContain(before);
-      cloud.writeText(file, cloud.readText(file).replace(before, after));
-    }
-    if (language !== 'sh' && language !== 'console') continue;
-    const commands = language === 'sh' ? block.trim().split('\n') : block.split(/^\$ /m).slice(1);
-    for (const [line = '', ...quote] of commands.map((one) => one.trimEnd().split('\n'))) {
-      const words = line.replace(/ +#.*/, '').replace('DIGEST', digest).split(' ').slice(1);
-      const ended = await cloud.run(words.filter((word) => !leftOut.includes(word)));
-      expectExit(ended, 0);
-      // Only a deletion warns.
-      expect((ended.stdout + ended.stderr).match(/warning\[(?!STOPS_WORKLOADS|CONTENTS_GO).*/g), line).toBeNull();
-      digest = /^Digest: (\w{64})/m.exec(ended.stdout)?.[1] ?? '';
-      if (quote.length > 0) expectQuoted(ended.stdout, quote.join('\n'));
-    }
+  const reader = wholePage('docs/guides/landing-zone.md');
+  if (heading !== undefined) reader.blocks = sectionsOf(PAGE).get(heading) ?? [];
+  // The YAML quotes files that the folder has already.
+  reader.blocks = reader.blocks.filter(({ language }) => language !== 'yaml');
+  expect(reader.blocks).not.toEqual([]);
+  reader.moveTo(cloud, async (words) => {
+    const ended = await cloud.run(words.filter((word) => !leftOut.includes(word)));
+    // Only a deletion warns.
+    const warnings = (ended.stdout + ended.stderr).match(/warning\[(?!STOPS_WORKLOADS|CONTENTS_GO).*/g);
+    expect(warnings, words.join(' ')).toBeNull();
+    return ended;
+  });
+  for (const { text } of [...reader.blocks]) {
+    reader.playbook = text.includes('defaults:') ? 'infra.yaml' : DATA;
+    await reader.next();
   }
 }
 
@@ -71,7 +56,9 @@ const OUTSIDE = { isInPerimeter: false, hasIngressRule: false, isAttached: false
 it('quotes the files as they are', () => {
   const unindented = (text: string) => text.replace(/^ +/gm, '');
   const files = unindented(fixture(NAME, 'infra.yaml') + fixture(NAME, 'teams.yaml'));
-  for (const { language, block } of blocksOf()) if (language === 'yaml') expect(files).toContain(unindented(block));
+  const quotes = wholePage(PAGE).blocks.filter(({ language }) => language === 'yaml');
+  expect(quotes).not.toEqual([]);
+  for (const { text } of quotes) expect(files).toContain(unindented(text));
 });
 
 it('works as typed', SLOW, async () => {

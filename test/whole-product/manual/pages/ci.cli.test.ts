@@ -1,10 +1,8 @@
-// ../ci.cli.test.ts follows the steps of "Setting up", and ../ci-vendor-key.cli.test.ts "A vendor's key".
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { edit } from '../../../support/ci/repository.ts';
-import { appending, expectAbridged, expectShown, openPipeline, withoutTerminal } from '../support/pipeline.ts';
+import { appending, openPipeline, withoutTerminal } from '../support/pipeline.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { expectAbridged, expectShown } from '../support/shown.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 
@@ -61,7 +59,7 @@ followPage('docs/ci.md', {
     reader.playbook = 'playbook.yaml';
     reader.write('envs/qa.yaml', 'project: acme-qa\n');
     await reader.rest();
-    for (const path of ['bootstrap.yaml', '.github/workflows']) rmSync(join(reader.folder, path), { recursive: true });
+    reader.remove('bootstrap.yaml', '.github/workflows');
     await reader.type('infra init --ci github --project acme-ci --repository-id 4711');
     expect(reader.read('.github/workflows/infra.yml')).toContain('environment: infra-apply-qa');
     expect(reader.read('pipeline-access.yaml')).toContain('apply-qa');

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { leaving } from '../../../support/scenes/old-project.ts';
-import { inConsole } from '../support/by-hand.ts';
+import { inConsole } from '../support/clouds.ts';
 import { followPage, type Reader } from '../support/reader.ts';
 
 async function oldProject(reader: Reader): Promise<void> {

@@ -1,8 +1,6 @@
 import { followPage } from '../support/reader.ts';
+import { topic } from '../support/steps.ts';
 
 followPage('docs/guides/coding-agents.md', {
-  'When a coding agent writes the playbooks': (reader) =>
-    reader.add(
-      '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders, messageRetention: 600s } }',
-    ),
+  'When a coding agent writes the playbooks': (reader) => reader.add(topic('orders', 'messageRetention: 600s')),
 });

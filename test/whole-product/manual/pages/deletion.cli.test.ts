@@ -1,12 +1,13 @@
 import { expect } from 'vitest';
-import { BUCKET, givenUnowned, planOf, topics, WEB } from '../support/lives.ts';
+import { givenUnowned } from '../support/clouds.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { bucket, spelledOut, topic, topics, WEB } from '../support/steps.ts';
 
 /** With these, the removal of one step is no mix-up. */
 const OTHERS = topics('invoices', 'refunds');
 
 async function removeOrders(reader: Reader) {
-  await reader.apply(OTHERS + topics('orders'));
+  await reader.apply(OTHERS + topic('orders'));
   reader.removeStep('orders');
 }
 
@@ -23,10 +24,10 @@ followPage('docs/reference/deletion.md', {
   Protection: async (reader) => {
     await reader.apply(OTHERS + reader.take());
     reader.removeStep('mail');
-    expect(await planOf(reader)).toContain('mail: held (protected');
+    expect(await reader.plan()).toContain('mail: held (protected');
   },
   'Delete a bucket or a database': async (reader) => {
-    await reader.apply(OTHERS + BUCKET);
+    await reader.apply(OTHERS + bucket('uploads'));
     reader.removeStep('uploads');
     await reader.rest();
     reader.add(/^unprotect:\n(?: .*\n)+/m.exec(reader.printed)?.[0] ?? '');
@@ -35,7 +36,9 @@ followPage('docs/reference/deletion.md', {
   'Delete a project, a key, or a resource that you protected': async (reader) => {
     const settings = '{ deletionProtectionEnabled: true, tier: db-custom-1-3840, edition: ENTERPRISE }';
     const input = `{ name: main, settings: ${settings}, databaseVersion: POSTGRES_17 }`;
-    await reader.apply(`${OTHERS}- { step: db, action: google.sqladmin.instances.ensure, input: ${input} }`);
+    await reader.apply(
+      spelledOut(`${OTHERS}- { step: db, action: google.sqladmin.instances.ensure, input: ${input} }`),
+    );
     await reader.rest();
     await reader.apply();
     reader.removeStep('db');
@@ -43,11 +46,11 @@ followPage('docs/reference/deletion.md', {
   },
   'Why a resource is not deleted': async (reader) => {
     const env = 'env: [{ name: TOPIC, value: projects/acme-shop/topics/events }], image';
-    await reader.apply(OTHERS + topics('events') + WEB.replace('image', env));
+    await reader.apply(OTHERS + topic('events') + WEB.replace('image', env));
     reader.removeStep('events');
     await reader.rest();
     reader.add(WEB);
-    expect(await planOf(reader)).toContain('1 to change, 1 to delete');
+    expect(await reader.plan()).toContain('1 to change, 1 to delete');
   },
   'Mix-ups': async (reader) => {
     await reader.apply(OTHERS);
@@ -58,7 +61,7 @@ followPage('docs/reference/deletion.md', {
   "Delete a resource that you don't own": async (reader) => {
     await givenUnowned(reader, 'legacy');
     await reader.rest();
-    expect(await planOf(reader)).toContain('1 to delete');
+    expect(await reader.plan()).toContain('1 to delete');
   },
   'What a delete takes along': async (reader) => {
     await reader.apply(OTHERS + reader.take());

@@ -1,6 +1,6 @@
 // ../unwatched.cli.test.ts checks the page's table of steps.
 import { byHand, MACHINE, SHOP, setMetadata } from '../../../support/scenes/watching.ts';
-import { inConsole } from '../support/by-hand.ts';
+import { inConsole } from '../support/clouds.ts';
 import { followPage } from '../support/reader.ts';
 
 const VM = `

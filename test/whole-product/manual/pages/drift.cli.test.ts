@@ -1,11 +1,10 @@
 import { expect } from 'vitest';
 import { byHand, FIREWALL, SHOP } from '../../../support/scenes/watching.ts';
-import { inConsole } from '../support/by-hand.ts';
+import { inConsole } from '../support/clouds.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { bucket, spelledOut, topic } from '../support/steps.ts';
 
-const STEPS = `
-- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders, labels: { team: shop } } }
-- { step: uploads, action: google.storage.buckets.ensure, input: { name: acme-uploads, location: EU } }
+const STEPS = `${topic('orders', 'labels: { team: shop }')}${bucket('uploads')}
 - step: ssh
   action: google.compute.firewalls.ensure
   input: { name: ssh, allowed: [{ IPProtocol: tcp, ports: ["22"] }], sourceRanges: [10.0.0.0/8] }
@@ -13,7 +12,7 @@ const STEPS = `
 
 /** Applies the shop, and then lets Ann make one call. */
 async function changed(reader: Reader, call: string, body = {}): Promise<void> {
-  await reader.apply(STEPS);
+  await reader.apply(spelledOut(STEPS));
   await inConsole(reader, (cloud) => byHand(cloud, 'ann', call, body));
 }
 
@@ -44,7 +43,7 @@ followPage('docs/guides/drift.md', {
     expect(await reader.type('infra plan shop.yaml')).toContain('labels.team: ops → shop');
   },
   'Restore a deleted data store': async (reader) => {
-    await reader.apply(STEPS);
+    await reader.apply(spelledOut(STEPS));
     await inConsole(reader, (cloud) => cloud.outOfBand('DELETE', '/storage/v1/b/acme-uploads'));
   },
   'Fields that nobody declared': async (reader) => {

@@ -1,9 +1,8 @@
 import { expect } from 'vitest';
-import { BUCKET, planOf } from '../support/lives.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { bucket, spelledOut, topic } from '../support/steps.ts';
 
-const orders = (team: string) =>
-  `- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders, labels: { team: ${team} } } }`;
+const orders = (team: string) => topic('orders', `labels: { team: ${team} }`);
 
 const SSH = `
 - step: ssh
@@ -17,12 +16,12 @@ const SSH = `
 `;
 
 async function removeVersioning(reader: Reader) {
-  await reader.apply(BUCKET.replace('EU', 'EU, versioning: { enabled: true }'));
-  reader.add(BUCKET);
+  await reader.apply(bucket('uploads', 'location: EU, versioning: { enabled: true }'));
+  reader.add(spelledOut(bucket('uploads')));
 }
 
 followPage('docs/reference/editing.md', {
-  'Editing a live resource': (reader) => reader.apply(orders('shop')),
+  'Editing a live resource': (reader) => reader.apply(spelledOut(orders('shop'))),
   'Remove a field': async (reader) => {
     await reader.apply(SSH);
     reader.add(SSH.replace('    priority: 100\n', ''));
@@ -54,6 +53,6 @@ followPage('docs/reference/editing.md', {
   },
   'Newer fields and values': async (reader) => {
     await reader.rest();
-    expect(await planOf(reader)).toContain('warmPoolRatio: 0.5');
+    expect(await reader.plan()).toContain('warmPoolRatio: 0.5');
   },
 });

@@ -4,9 +4,6 @@ import { followPage, type Reader } from '../support/reader.ts';
 const planFirst = (reader: Reader) => reader.after('Reports, formats and prices');
 
 async function applyTopics(reader: Reader): Promise<void> {
-  // The reader does not add this flag to `drift`.
-  const { run } = reader;
-  reader.run = (words) => run([...words, '--emulator']);
   await reader.apply(`
 - step: topics
   loop: [orders, mail]

@@ -1,6 +1,8 @@
 // ../ci.cli.test.ts follows "On the free tier", and ../ci-vendor-key.cli.test.ts "Give a job a secret".
-import { expectShown, withoutTerminal } from '../support/pipeline.ts';
+
+import { withoutTerminal } from '../support/pipeline.ts';
 import { followPage } from '../support/reader.ts';
+import { expectShown } from '../support/shown.ts';
 
 followPage('docs/guides/gitlab.md', {
   'A pipeline on GitLab': withoutTerminal,

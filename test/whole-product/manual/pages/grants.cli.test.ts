@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { followPage } from '../support/reader.ts';
+import { topic } from '../support/steps.ts';
 
 const FIRST = 'Grants, groups and revocations';
-const TOPIC = '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders } }';
 
 const grantToEve = (role: string) => `
 - step: eve
@@ -11,10 +11,7 @@ const grantToEve = (role: string) => `
 `;
 
 followPage('docs/reference/grants.md', {
-  [FIRST]: async (reader) => {
-    reader.write('shop.yaml', reader.read().replace('workflow: []\n', `workflow:\n${reader.take()}`));
-    await reader.apply();
-  },
+  [FIRST]: (reader) => reader.apply(reader.take()),
   'What a member may do': (reader) => reader.after(FIRST),
   "Remove a person's access": (reader) => reader.after(FIRST),
   'Authoritative grants': async (reader) => {
@@ -34,7 +31,7 @@ followPage('docs/reference/grants.md', {
   },
   Groups: (reader) => reader.apply(reader.take()),
   Lockout: async (reader) => {
-    await reader.apply(grantToEve('roles/owner') + TOPIC);
+    await reader.apply(grantToEve('roles/owner') + topic('orders'));
     reader.removeStep('eve');
   },
 });

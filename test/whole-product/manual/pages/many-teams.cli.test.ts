@@ -1,7 +1,8 @@
 import { expect, vi } from 'vitest';
 import { edit } from '../../../support/ci/repository.ts';
-import { expectShown, openPipeline, withoutTerminal } from '../support/pipeline.ts';
+import { openPipeline, withoutTerminal } from '../support/pipeline.ts';
 import { followPage } from '../support/reader.ts';
+import { expectShown } from '../support/shown.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 

@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { followPage, type Reader } from '../support/reader.ts';
 
 /** Leaves the page's two files, and an empty cloud. */
 async function saveFiles(reader: Reader): Promise<void> {
-  const { folder } = reader;
   await reader.after('Writing modules');
   const files = ['modules/queue.yaml', 'shop.yaml'].map((name) => [name, reader.read(name)] as const);
-  reader.folder = `${folder}/fresh`;
+  reader.folder = temporaryFolder();
   for (const [name, text] of files) reader.write(name, text);
 }
 

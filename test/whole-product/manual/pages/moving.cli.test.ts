@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { onEmulatorsLog, planOf, topics } from '../support/lives.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { spelledOut, topic, topics } from '../support/steps.ts';
 
 const YANDEX = `apiVersion: infra/v1
 metadata: { name: web }
@@ -29,30 +29,29 @@ async function moveInvoices(reader: Reader, name: string, stack: string) {
   await reader.apply(topics('orders', 'refunds', 'invoices'));
   reader.removeStep('invoices');
   reader.write(`${name}.yaml`, empty);
-  reader.add(topics('invoices'));
+  reader.add(topic('invoices'));
 }
 
 followPage('docs/guides/moving.md', {
   'Rename a step, or move it into a module': async (reader) => {
-    await reader.apply(topics('orders').replace('step: orders', 'step: topic'));
+    await reader.apply(spelledOut(topic('orders').replace('step: orders', 'step: topic')));
     await reader.next();
     await reader.next();
     reader.write('web.yaml', YANDEX);
     await reader.apply();
     await reader.next();
-    expect(await planOf(reader)).toContain('No cloud change');
+    expect(await reader.plan()).toContain('No cloud change');
   },
   'Rename a resource': async (reader) => {
-    await reader.apply(topics('orders'));
+    await reader.apply(topic('orders'));
     reader.edit('name: orders', 'name: purchases');
   },
   'Stop managing a resource, and keep it': async (reader) => {
-    onEmulatorsLog(reader);
     await reader.apply(topics('orders', 'invoices'));
     await reader.rest();
     await reader.type('infra forget orders --confirm DIGEST');
     reader.removeStep('orders');
-    expect(await planOf(reader)).not.toContain('orders');
+    expect(await reader.plan()).not.toContain('orders');
   },
   'Move a step to another playbook': (reader) => moveInvoices(reader, 'queues', 'shop'),
   'Move a step to another stack': async (reader) => {
@@ -60,12 +59,11 @@ followPage('docs/guides/moving.md', {
     listStacks(reader, { shop: 'shop.yaml', billing: 'billing.yaml' });
   },
   'Rename a stack': async (reader) => {
-    await reader.apply(topics('orders'));
+    await reader.apply(topic('orders'));
     reader.edit('stack: shop', 'stack: store');
     listStacks(reader, { store: 'shop.yaml' });
   },
   'Retire a stack': async (reader) => {
-    onEmulatorsLog(reader);
     await moveInvoices(reader, 'old', 'old');
     listStacks(reader, { shop: 'shop.yaml', old: 'old.yaml' });
     await reader.type('infra apply --all');

@@ -1,20 +1,20 @@
 import { expect } from 'vitest';
-import { BUCKET, givenUnowned, onEmulatorsLog, planOf, topics } from '../support/lives.ts';
+import { givenUnowned } from '../support/clouds.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { bucket, topic } from '../support/steps.ts';
 
 async function withStagingOnProd(reader: Reader) {
-  await reader.apply(topics('orders'));
+  await reader.apply(topic('orders'));
   reader.write('staging.yaml', reader.read().replaceAll(': shop', ': staging'));
 }
 
 followPage('docs/reference/ownership.md', {
   Ownership: async (reader) => {
-    onEmulatorsLog(reader);
-    await reader.apply(topics('orders') + BUCKET);
+    await reader.apply(topic('orders') + bucket('uploads'));
   },
   'Adopting a found resource': async (reader) => {
     await givenUnowned(reader, 'orders');
-    await reader.apply(topics('orders'));
+    await reader.apply(topic('orders'));
     await reader.rest();
     expect(await reader.type('infra destroy shop.yaml')).toContain('Result: 1 deleted');
   },
@@ -22,7 +22,7 @@ followPage('docs/reference/ownership.md', {
   'Several stacks, one resource': async (reader) => {
     await withStagingOnProd(reader);
     await reader.rest();
-    expect(await planOf(reader)).toContain('OTHER_STACK');
+    expect(await reader.plan()).toContain('OTHER_STACK');
     await reader.apply();
     expect(await reader.type('infra destroy staging.yaml')).not.toContain('1 deleted');
     expect(await reader.type('infra destroy shop.yaml')).toContain('1 deleted');

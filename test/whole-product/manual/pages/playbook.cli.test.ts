@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
-import { followPage, type Reader } from '../support/reader.ts';
+import { expectToWorkAsTyped, followPage, type Reader } from '../support/reader.ts';
+import { topic } from '../support/steps.ts';
 
 const afterFirst = (reader: Reader) => reader.after('Playbooks');
 
@@ -16,7 +17,6 @@ async function applyAfterFirst(reader: Reader): Promise<void> {
   await expectToApply(reader);
 }
 
-// guides.cli.test.ts follows "Default labels".
 followPage('docs/reference/playbook.md', {
   'Short names': expectToApply,
   'Global, regional or zonal': expectToApply,
@@ -28,10 +28,7 @@ followPage('docs/reference/playbook.md', {
   'Nested loops': expectToApply,
   Conditions: async (reader) => {
     await afterFirst(reader);
-    await reader.apply('- { step: debug, action: google.pubsub.topics.ensure, input: { name: debug } }');
-    await reader.next();
-    // The reader writes templates without the page's quotes.
-    reader.write('shop.yaml', reader.read().replace(/enabled: .*/, 'enabled: "{{ workload.debugging }}"'));
+    await reader.apply(topic('debug'));
   },
   Grants: expectToApply,
   'Give a group access to a bucket or another resource': expectToApply,
@@ -63,5 +60,17 @@ followPage('docs/reference/playbook.md', {
     // The sources have no release's number.
     reader.edit('>=0.19', '>=0.0.0-0', 'infra.yaml');
     await reader.type('infra validate');
+  },
+  'Default labels': async (reader) => {
+    await expectToWorkAsTyped(reader);
+    for (const step of ['orders', 'uploads', 'db'])
+      expect(await reader.type(`infra show ${step} --emulator`)).toContain('cost-center: retail');
+    expect(await reader.type('infra show uploads --emulator')).toContain('data: personal');
+  },
+  'Refuse a resource without labels': async (reader) => {
+    await reader.after('Default labels');
+    await expectToWorkAsTyped(reader);
+    reader.edit('team: shop, ', '');
+    await reader.type('infra plan shop.yaml --offline --policy team-label.yaml # exit 5');
   },
 });

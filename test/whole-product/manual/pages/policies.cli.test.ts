@@ -1,10 +1,8 @@
 import { expect } from 'vitest';
 import { followPage } from '../support/reader.ts';
+import { bucket } from '../support/steps.ts';
 
 const FIRST = 'Forbidding changes with policies';
-
-const bucket = (step: string, fields: string) =>
-  `- { step: ${step}, action: google.storage.buckets.ensure, input: { name: acme-${step}, ${fields} } }\n`;
 
 const GMAIL = `
 - step: role
@@ -24,7 +22,7 @@ const GMAIL = `
 const verdictsIn = (output: string) => output.match(/^Forbidden by .*/gm)?.sort();
 
 followPage('docs/guides/policies.md', {
-  [FIRST]: (reader) => reader.add(bucket('website', 'location: EU')),
+  [FIRST]: (reader) => reader.add(bucket('website')),
   'Allow an exception': (reader) => {
     reader.now = () => Date.parse('2027-01-01');
     return reader.after(FIRST);
@@ -48,7 +46,7 @@ followPage('docs/guides/policies.md', {
     ]);
   },
   "If a policy can't be decided": async (reader) => {
-    reader.add(bucket('bare', 'location: EU') + bucket('labelled', 'location: EU, labels: { cost-center: shop }'));
+    reader.add(bucket('bare') + bucket('labelled', 'location: EU, labels: { cost-center: shop }'));
     await reader.next();
     const plan = await reader.type('infra plan shop.yaml --policy policies # exit 5');
     expect(verdictsIn(plan)).toEqual(['Forbidden by cost-center: bare']);

@@ -13,6 +13,6 @@ followPage('docs/reference/preflight.md', {
       { project: 'acme-shop' },
       'shop.yaml',
     );
-    reader.run = (words) => cloud.run(words);
+    reader.moveTo(cloud);
   },
 });

@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
 import { MINUTE } from '../../../support/scenes/realistic-shop.ts';
-import { onRealisticCloud, planOf, WEB } from '../support/lives.ts';
+import { onRealisticCloud } from '../support/clouds.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { WEB } from '../support/steps.ts';
 
 const MACHINE = `
 machineType: e2-small,
@@ -9,7 +10,7 @@ networkInterfaces: [{ network: global/networks/default }],
 disks: [{ boot: true, initializeParams: { sourceImage: projects/debian-cloud/global/images/family/debian-12 } }]
 `.replaceAll('\n', ' ');
 
-/** Adds the section's next block to the input of the playbook's last step. */
+/** Adds the section's next block to a step's input, below the line `after`. */
 function addToInput(reader: Reader, after: string) {
   reader.edit(`      ${after}\n`, `      ${after}\n      ${reader.take()}`);
 }
@@ -37,7 +38,7 @@ followPage('docs/reference/readiness.md', {
     const error = { code: 9, message: 'The container failed to start.' };
     cloud.emulator.addFault({ method: 'POST', path: '/services\\?', nth: 1, action: { kind: 'lroErrorAfter', error } });
     reader.add(WEB);
-    await planOf(reader);
+    await reader.plan();
     await reader.type('infra apply --confirm DIGEST # exit 7');
   },
   Jobs: async (reader) => {
@@ -46,14 +47,13 @@ followPage('docs/reference/readiness.md', {
     reader.add(job);
   },
   'Pinned traffic': async (reader) => {
-    reader.add(WEB);
-    addToInput(reader, 'name: web');
+    reader.add(WEB.replace('name: web,', `name: web, ${reader.take().trim()},`));
     await reader.apply();
   },
   'Managed instance groups': async (reader) => {
     await reader.after('Wait for a condition: `until`');
     addToInput(reader, 'name: workers');
-    expect(await planOf(reader)).toContain('PROACTIVE');
+    expect(await reader.plan()).toContain('PROACTIVE');
     await reader.apply();
   },
 });

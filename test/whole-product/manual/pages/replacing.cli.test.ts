@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { planOf } from '../support/lives.ts';
 import { followPage } from '../support/reader.ts';
+import { spelledOut } from '../support/steps.ts';
 
 const SUBNET = `
 - { step: network, action: google.compute.networks.ensure, input: { name: main, autoCreateSubnetworks: false } }
@@ -16,7 +16,7 @@ const certificate = (step: string) => `
 `;
 
 followPage('docs/reference/replacing.md', {
-  'Replacing a resource': (reader) => reader.apply(SUBNET),
+  'Replacing a resource': (reader) => reader.apply(spelledOut(SUBNET)),
   replace_on: async (reader) => {
     await reader.apply(reader.take());
     reader.edit('run v1', 'run v2');
@@ -25,12 +25,12 @@ followPage('docs/reference/replacing.md', {
     await reader.apply(SUBNET);
     reader.edit('name: apps', 'name: services');
     await reader.rest();
-    expect(await planOf(reader)).toContain('1 to create, 0 to change, 0 to delete');
+    expect(await reader.plan()).toContain('1 to create, 0 to change, 0 to delete');
   },
   'Switch certificates without downtime': async (reader) => {
     const input = `{ name: web, urlMap: global/urlMaps/web, ${reader.take().trim()} }`;
     const proxy = `- { step: proxy, action: google.compute.targetHttpsProxies.ensure, input: ${input} }`;
     reader.add(certificate('old') + certificate('new') + proxy);
-    expect(await planOf(reader)).toContain('3 to create');
+    expect(await reader.plan()).toContain('3 to create');
   },
 });

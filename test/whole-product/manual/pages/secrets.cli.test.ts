@@ -1,7 +1,6 @@
 import { expect } from 'vitest';
-import { followPage, type Reader } from '../support/reader.ts';
+import { CONFIG, followPage, type Reader } from '../support/reader.ts';
 
-const CONFIG = '.config/infra/config.yaml';
 const STRIPE_KEY = 'the-first-key-of-the-vendor';
 
 const secret = (name: string) => `
@@ -22,7 +21,7 @@ const LEGACY = `
   input: { name: legacy, template: { containers: [{ image: shop/legacy, env: [{ name: DSN, value: hidden-text }] }] } }
 `;
 
-async function planOf(reader: Reader): Promise<string> {
+async function planAfterRest(reader: Reader): Promise<string> {
   await reader.rest();
   return reader.type('infra plan shop.yaml');
 }
@@ -46,7 +45,7 @@ followPage('docs/reference/secrets.md', {
     reader.env = { STRIPE_KEY: 'the-second-key-of-the-vendor' };
     await reader.rest();
     reader.edit('revision: 1', 'revision: 2');
-    expect(await planOf(reader)).toContain('1 to change');
+    expect(await planAfterRest(reader)).toContain('1 to change');
   },
   'A secret that exists': async (reader) => {
     await reader.apply(`${secret('licence')}
@@ -60,7 +59,7 @@ followPage('docs/reference/secrets.md', {
   'A secret that expires': async (reader) => {
     await reader.apply(reader.take());
     reader.edit('ttl: 2592000s', 'ttl: null');
-    expect(await planOf(reader)).toMatch(/expireTime: .* → /);
+    expect(await planAfterRest(reader)).toMatch(/expireTime: .* → /);
   },
   'Environment variables': async (reader) => {
     reader.write(CONFIG, reader.take());
@@ -72,7 +71,7 @@ followPage('docs/reference/secrets.md', {
   },
   "A secret in another step's result": async (reader) => {
     await reader.apply(LEGACY + secret('sentry'));
-    const plan = await planOf(reader);
+    const plan = await planAfterRest(reader);
     expect(plan).toContain('1 to create');
     expect(plan).not.toContain('hidden-text');
   },
@@ -85,6 +84,6 @@ followPage('docs/reference/secrets.md', {
   'KMS keys': async (reader) => {
     reader.add('- { step: ring, action: google.cloudkms.keyRings.ensure, input: { name: shop } }');
     await reader.apply(reader.blocks[0]?.text.replace('revision: 2', 'revision: 1'));
-    expect(await planOf(reader)).toContain('revision: 1 → 2');
+    expect(await planAfterRest(reader)).toContain('revision: 1 → 2');
   },
 });

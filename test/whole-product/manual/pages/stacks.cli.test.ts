@@ -1,4 +1,5 @@
 import { followPage, type Reader } from '../support/reader.ts';
+import { topic } from '../support/steps.ts';
 
 async function applyBoth(reader: Reader): Promise<void> {
   await reader.after('Several stacks at once');
@@ -10,14 +11,11 @@ followPage('docs/reference/stacks.md', {
   'Deferred stacks': (reader) => reader.after('Stacks'),
   'Destroy in reverse order': applyBoth,
   'Split a stack into playbooks': (reader) => {
-    reader.add('- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders } }');
+    reader.add(topic('orders'));
     reader.write('network.yaml', reader.read().replace('name: shop', 'name: network').replaceAll('orders', 'links'));
   },
   'Resources that no playbook covers': async (reader) => {
     await applyBoth(reader);
     reader.write('shop.yaml', reader.read().replace('name: shop', 'name: store').replaceAll('orders', 'mail'));
-    // The reader does not add this flag to `orphans`.
-    const { run } = reader;
-    reader.run = (words) => run([...words, '--emulator']);
   },
 });

@@ -1,15 +1,11 @@
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect } from 'vitest';
 import { ORG, openCloudInside } from '../../../support/cloud/google.ts';
-import { google } from '../../../support/cloud/playbooks.ts';
 import { heldClock, until } from '../../../support/time-limits.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { topic, topics } from '../support/steps.ts';
 
 const FIRST = 'Sharing the log with a team';
 const SEED = { projects: [{ projectId: 'acme-shop', parent: ORG }] };
-
-const topic = (name: string) => google(name, 'pubsub.topics.ensure', { name });
 
 /** Moves the reader to an emulator with two applied topics. A second emulator has the log's empty bucket. */
 async function openShop(reader: Reader) {
@@ -17,26 +13,23 @@ async function openShop(reader: Reader) {
   const [cloud, store] = [await openCloudInside({ seed: SEED, clock }), await openCloudInside({ seed: SEED })];
   const bucket = { method: 'POST', headers: { authorization: 'Bearer test' }, body: '{ "name": "acme-infra-log" }' };
   expect(await fetch(`${store.emulator.url}/storage/v1/b?project=acme-shop`, bucket)).toMatchObject({ ok: true });
-  cloud.declare([topic('orders'), topic('legacy')], { stack: 'shop', project: 'acme-shop' }, 'shop.yaml');
-  reader.folder = cloud.folder;
-  reader.run = (words) => cloud.run(words, { STORAGE_EMULATOR_HOST: store.emulator.url });
-  await reader.apply();
+  cloud.declare([], { stack: 'shop', project: 'acme-shop' }, 'shop.yaml');
+  reader.moveTo(cloud, (words) => cloud.run(words, { STORAGE_EMULATOR_HOST: store.emulator.url }));
+  await reader.apply(topics('orders', 'legacy'));
   return { cloud, clock };
 }
-
-const addTopic = (reader: Reader) => reader.add(JSON.stringify([topic('mail')]));
 
 followPage('docs/guides/teams.md', {
   [FIRST]: async (reader) => {
     await openShop(reader);
-    addTopic(reader);
+    reader.add(topic('mail'));
     await reader.rest();
     expect(reader.printed).toContain('1 created');
   },
   Locks: async (reader) => {
     const { cloud, clock } = await openShop(reader);
     reader.write('infra.yaml', 'eventlog: gs://acme-infra-log/prod\n');
-    addTopic(reader);
+    reader.add(topic('mail'));
     await reader.type('infra plan shop.yaml');
     cloud.resetRequests();
     cloud.emulator.addFault({ method: 'PUT', path: '/topics/mail', action: { kind: 'delay', delayMs: 1 } });
@@ -48,7 +41,7 @@ followPage('docs/guides/teams.md', {
   Backup: (reader) => reader.after(FIRST),
   'If the log is lost': async (reader) => {
     await openShop(reader);
-    rmSync(join(reader.folder, '.infra'), { recursive: true });
+    reader.remove('.infra');
     await reader.rest();
     expect(reader.printed).toContain('1 adopted');
   },

@@ -2,12 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { thisProcess } from '../../../../src/eventlog/leases/lock-holder.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { topic } from '../support/steps.ts';
 
 /** The topic is applied, and then its step is edited. */
 async function editedTopic(reader: Reader): Promise<void> {
-  await reader.apply(
-    '- { step: orders, action: google.pubsub.topics.ensure, input: { name: orders, messageRetentionDuration: 86400s } }',
-  );
+  await reader.apply(topic('orders', 'messageRetentionDuration: 86400s'));
   reader.edit('86400s', '172800s');
 }
 
@@ -22,10 +21,5 @@ followPage('docs/guides/troubleshooting.md', {
     await reader.rest();
     await reader.apply();
   },
-  'Reporting a bug': async (reader) => {
-    await editedTopic(reader);
-    // A replay needs no cloud, and this flag keeps the reader from adding the emulator.
-    const { run } = reader;
-    reader.run = (words) => run(words.includes('--replay') ? [...words, '--offline'] : words);
-  },
+  'Reporting a bug': editedTopic,
 });

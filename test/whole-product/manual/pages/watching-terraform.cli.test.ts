@@ -12,7 +12,7 @@ import { closeAfterwards } from '../../../support/opened.ts';
 import { beside, openBackOffice, READER, reportBeside, stateOf } from '../../../support/scenes/terraform-states.ts';
 import { byHand, SHOP } from '../../../support/scenes/watching.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-import { followPage, type Reader } from '../support/reader.ts';
+import { CONFIG, followPage, type Reader } from '../support/reader.ts';
 
 const GUIDE = readFileSync(new URL('../../../../docs/guides/watching-terraform.md', import.meta.url), 'utf8');
 const withoutLogin = (line: string) => line.replace(/^infra | --credential gcp_adc/g, '');
@@ -40,11 +40,7 @@ const changed = rewinding(async () => {
 /** The reader works in the folder of the cloud that Ann and Bob have changed. */
 async function besideTerraform(reader: Reader): Promise<void> {
   const cloud = await changed();
-  reader.folder = cloud.folder;
-  reader.run = async (words) => {
-    const ended = await beside(cloud, withoutLogin(words.join(' ')));
-    return { ...ended, stdout: ended.stdout.replaceAll(/\d+ minutes? ago/g, 'just now') };
-  };
+  reader.moveTo(cloud, (words) => beside(cloud, withoutLogin(words.join(' '))));
 }
 
 followPage('docs/guides/watching-terraform.md', {
@@ -61,7 +57,7 @@ followPage('docs/guides/watching-terraform.md', {
 
 test("the guide's nightly job opens an issue for each", async () => {
   const cloud = await changed();
-  cloud.writeText('.config/infra/config.yaml', READER);
+  cloud.writeText(CONFIG, READER);
   const forge = await new FakeForge('github').start();
   const env = { ...forge.variables({ name: 'schedule' }), GITHUB_TOKEN: FORGE_TOKEN };
   const steps: { run?: string }[] = parse(/```yaml\n(.*?)```/s.exec(GUIDE)?.[1] ?? '').jobs.watch.steps;

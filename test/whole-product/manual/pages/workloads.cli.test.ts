@@ -1,6 +1,5 @@
-// ../guides.cli.test.ts follows "Workload Identity on GKE".
 import { expect } from 'vitest';
-import { followPage, type Reader } from '../support/reader.ts';
+import { asItStands, CONFIG, expectToWorkAsTyped, followPage, type Reader } from '../support/reader.ts';
 
 const NETWORK = `
 - step: network
@@ -27,19 +26,14 @@ followPage('docs/reference/workloads.md', {
     await reader.after('Cloud SQL');
     await applied(reader);
   },
-  Replicas: () => {},
-  BigQuery: async (reader) => {
-    reader.write('shop.yaml', reader.read());
-    // The diff needs the steps as the page writes them.
-    reader.edit('workflow: []', `workflow:\n${reader.take()}`);
-    await reader.apply();
-  },
+  Replicas: asItStands,
+  BigQuery: applied,
   'Cloud Run': async (reader) => {
     await applied(reader);
     expect(await reader.type('infra show web --emulator')).toMatch(/https:\/\/web-\d+\.europe-west1\.run\.app/);
   },
   'Secret versions': async (reader) => {
-    reader.write('.config/infra/config.yaml', 'expose_env: [STRIPE_KEY]\n');
+    reader.write(CONFIG, 'expose_env: [STRIPE_KEY]\n');
     reader.env = { STRIPE_KEY: 'the-first-key' };
     await applied(reader);
     reader.env = { STRIPE_KEY: 'the-second-key' };
@@ -48,5 +42,11 @@ followPage('docs/reference/workloads.md', {
     await reader.type('infra plan shop.yaml --detailed-exitcode # exit 2');
   },
   'Bucket objects': applied,
-  'VPC Service Controls perimeters': () => {},
+  'VPC Service Controls perimeters': asItStands,
+  'Workload Identity on GKE': async (reader) => {
+    await expectToWorkAsTyped(reader);
+    const rolesOf = (account: string) => reader.type(`infra why serviceAccount:${account} --emulator`);
+    expect(await rolesOf('acme-shop.svc.id.goog[shop/web]')).toContain('roles/iam.workloadIdentityUser');
+    expect(await rolesOf('shop-web@acme-shop.iam.gserviceaccount.com')).toContain('roles/storage.objectViewer');
+  },
 });

@@ -1,4 +1,5 @@
 // ../ci-yandex.cli.test.ts follows the page's steps, and runs the jobs.
+
 import { withoutTerminal } from '../support/pipeline.ts';
 import { followPage } from '../support/reader.ts';
 

@@ -1,6 +1,5 @@
-// ../restored-cluster.cli.test.ts follows "Switch to a restored cluster".
-import { RECIPES } from '../../../support/scenes/recipes.ts';
 import { followPage, type Reader } from '../support/reader.ts';
+import { recipe } from '../support/steps.ts';
 
 const TOP = 'Services on Yandex Cloud';
 
@@ -12,7 +11,7 @@ const applyAfter = (earlier: string) => async (reader: Reader) => {
 
 /** Applies the section's edit of a recipe of the cookbook. */
 const editRecipe = (name: string) => async (reader: Reader) => {
-  reader.write('playbook.yaml', RECIPES.find(({ task }) => task === name)?.text ?? '');
+  reader.write('playbook.yaml', recipe(name));
   await reader.rest();
   await reader.apply();
 };

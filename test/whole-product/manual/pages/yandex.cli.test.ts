@@ -1,8 +1,9 @@
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import { FOLDER, openYcCloudInside } from '../../../support/cloud/yandex.ts';
-import { RECIPES } from '../../../support/scenes/recipes.ts';
-import { followPage, type Reader } from '../support/reader.ts';
+import { FOLDER } from '../../../support/cloud/yandex.ts';
+import { onFakeYc } from '../support/clouds.ts';
+import { CONFIG, followPage, type Reader } from '../support/reader.ts';
+import { recipe } from '../support/steps.ts';
 
 const withMachine = (reader: Reader) => reader.after('Create a machine');
 
@@ -13,14 +14,6 @@ async function editMachine(reader: Reader) {
   await reader.apply();
 }
 
-/** Moves the reader to a fake `yc` that the scene controls. */
-async function onFakeYc(reader: Reader) {
-  const cloud = await openYcCloudInside({ images: undefined });
-  reader.folder = cloud.folder;
-  reader.run = (words) => cloud.run(words);
-  return cloud;
-}
-
 followPage('docs/reference/yandex.md', {
   'A public address': editMachine,
   'SSH keys and cloud-init': async (reader) => {
@@ -28,8 +21,7 @@ followPage('docs/reference/yandex.md', {
     await editMachine(reader);
   },
   'A Compose file': (reader) => {
-    const recipe = RECIPES.find(({ task }) => task?.startsWith('Run Docker Compose'));
-    expect(parse(recipe?.text ?? '').workflow.at(-1).input).toMatchObject(parse(reader.take()));
+    expect(parse(recipe('Run Docker Compose')).workflow.at(-1).input).toMatchObject(parse(reader.take()));
   },
   'Open ports': editMachine,
   'Change something': withMachine,
@@ -51,7 +43,7 @@ followPage('docs/reference/yandex.md', {
     const cloud = await onFakeYc(reader);
     await cloud.yc('vpc', 'network', 'create', '--name', 'web');
     const stacks = `stacks: { web: { credential: yc_profile, settings: { folder_id: ${FOLDER} } } }`;
-    reader.write('.config/infra/config.yaml', stacks);
+    reader.write(CONFIG, stacks);
     const [importing = '', ...later] = reader.take().trim().split('\n');
     const [command = '', file = ''] = importing.split(' > ');
     reader.write(file, (await cloud.run(command.split(' ').slice(1))).stdout);
@@ -67,7 +59,7 @@ followPage('docs/reference/yandex.md', {
   },
   'Profiles and settings': async (reader) => {
     await onFakeYc(reader);
-    reader.write('.config/infra/config.yaml', reader.take());
+    reader.write(CONFIG, reader.take());
     await reader.type('infra doctor --provider yandex --stack web');
   },
 });

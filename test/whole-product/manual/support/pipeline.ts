@@ -2,13 +2,11 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { parse } from 'yaml';
 import { type CiEvent, FakeForge } from '../../../support/ci/forge.ts';
 import { History } from '../../../support/ci/history.ts';
 import { planAndApply } from '../../../support/ci/repository.ts';
 import { ORG, openCloudInside } from '../../../support/cloud/google.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
-import { expectQuoted } from '../../../support/program/quoted-output.ts';
 import type { Reader } from './reader.ts';
 
 /** Applies the reader's playbooks, and commits its folder as the branch main. */
@@ -43,18 +41,6 @@ export async function openPipeline(reader: Reader, playbooks: readonly string[])
 }
 
 export const appending = (file: string, text: string) => (folder: string) => appendFileSync(join(folder, file), text);
-
-/** The page may break lines, and leave text out at a `…`. */
-export function expectShown(text: string, quote: string): void {
-  const flat = (words: string) => words.replace(/\s+/g, ' ').trim();
-  expectQuoted(flat(text), quote.split(/[\n…]/).map(flat).join('\n'));
-}
-
-/** The page shows a generated file without its comments, and with `# …` for other lines. */
-export function expectAbridged(file: string, quote: string): void {
-  expect(parse(quote)).toBeTypeOf('object');
-  expectQuoted(file, quote.replace(/^ *# .*\n/gm, '').replaceAll('…', ''));
-}
 
 /** At a terminal, `init` would ask for the flags that a page leaves out. */
 export function withoutTerminal(reader: Reader): void {

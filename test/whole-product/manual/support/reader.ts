@@ -1,17 +1,18 @@
 // Follows the examples of a page of the manual, as its reader would. ../README.md says what each kind of block means.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import { parseDocument } from 'yaml';
 import { inGroups } from '../../../../src/cli/flag-groups.ts';
 import { VERBS } from '../../../../src/cli/program.ts';
-import { UNFOLDED } from '../../../support/cloud/playbooks.ts';
 import { runInfra } from '../../../support/program/cli-host.ts';
 import { environment, ROOT } from '../../../support/program/cli-process.ts';
-import { digestIn, expectQuoted, sideOf } from '../../../support/program/quoted-output.ts';
+import { digestIn, sideOf } from '../../../support/program/quoted-output.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { withoutStep, withPart } from './playbook-text.ts';
+import { expectShown } from './shown.ts';
 
 interface Block {
   readonly language: string;
@@ -19,6 +20,15 @@ interface Block {
 }
 
 type Scene = (reader: Reader) => unknown;
+type Run = (words: string[]) => Promise<{ code: number | null; stdout: string; stderr: string }>;
+
+/** The user's configuration, in the reader's folder. */
+export const CONFIG = '.config/infra/config.yaml';
+/** The log of the built-in emulator. */
+export const LOG = '.infra/emulator/eventlog.jsonl';
+
+/** The scene of a section that needs no preparation, and has no `console` block to make it a test. */
+export const asItStands: Scene = () => {};
 
 /** The playbook that a page's steps go into, until the page or its test writes another. */
 const SHOP = `apiVersion: infra/v1
@@ -27,6 +37,7 @@ defaults: { stack: shop, project: acme-shop, region: europe-west1, reconcile: en
 workflow: []
 `;
 
+const GIT_USER = ['-c', 'user.name=Ann', '-c', 'user.email=ann@acme.example'];
 const PROGRESS = /^[⠀-⣿] .*\n/gm;
 
 /** Makes a test of each section that has a scene or a `console` block. The scene runs first, and then the blocks left. */
@@ -51,7 +62,21 @@ export function followPage(path: string, scenes: Readonly<Record<string, Scene>>
   });
 }
 
-function sectionsOf(path: string): Map<string, Block[]> {
+/** A reader who has all blocks of a page before them. For a page that tells one story, in a test of your own. */
+export function wholePage(path: string): Reader {
+  const reader = new Reader(() => expect.unreachable('the whole page is played in order'));
+  reader.blocks = [...sectionsOf(path).values()].flat();
+  return reader;
+}
+
+/** Plays the rest of a section without help from the reader's `--emulator`. Nothing may then be left to apply. */
+export async function expectToWorkAsTyped(reader: Reader): Promise<void> {
+  reader.addsEmulatorFlag = false;
+  await reader.rest();
+  await reader.type(`infra plan ${reader.playbook} --emulator --detailed-exitcode`);
+}
+
+export function sectionsOf(path: string): Map<string, Block[]> {
   const sections = new Map<string, Block[]>();
   let blocks: Block[] = [];
   marked.walkTokens(marked.lexer(readFileSync(join(ROOT, path), 'utf8')), (token) => {
@@ -67,6 +92,8 @@ export class Reader {
   playbook = 'shop.yaml';
   env: Record<string, string> = {};
   now = () => Date.now();
+  /** Turn it off where the page promises that its commands need no cloud as they stand. */
+  addsEmulatorFlag = true;
   /** What the last block's commands have printed. A `text` block quotes it. */
   printed = '';
   /** The blocks of the section that are still to play. */
@@ -81,12 +108,19 @@ export class Reader {
   }
 
   /** Runs a command on the built-in emulator, at a terminal whose user answers yes. A scene may put another here. */
-  run = async (words: string[]): Promise<{ code: number | null; stdout: string; stderr: string }> => {
+  run: Run = async (words) => {
     const { folder, now } = this;
     const env = environment(folder, { NO_COLOR: '1', ...this.env });
     const terminal = { tty: true, answers: ['yes'], cwd: folder, home: folder, env, now };
-    return runInfra((await needsEmulatorFlag(words)) ? words.toSpliced(1, 0, '--emulator') : words, terminal);
+    const addsFlag = this.addsEmulatorFlag && (await needsEmulatorFlag(words));
+    return runInfra(addsFlag ? words.toSpliced(1, 0, '--emulator') : words, terminal);
   };
+
+  /** Goes on in the folder of a cloud that the scene controls, and runs the commands there. */
+  moveTo(cloud: { readonly folder: string; run: Run }, run: Run = (words) => cloud.run(words)): void {
+    this.folder = cloud.folder;
+    this.run = run;
+  }
 
   read(name = this.playbook): string {
     const path = join(this.folder, name);
@@ -100,6 +134,10 @@ export class Reader {
       this.playbook = name;
   }
 
+  remove(...names: string[]): void {
+    for (const name of names) rmSync(join(this.folder, name), { recursive: true });
+  }
+
   edit(before: string, after: string, name = this.playbook): void {
     expect(this.read(name)).toContain(before);
     writeFileSync(
@@ -110,39 +148,32 @@ export class Reader {
 
   /** Puts steps or top-level keys into the playbook. A step takes the place of the one that has its name. */
   add(yaml: string): void {
-    const [playbook, part] = [parseDocument(this.read()), parseDocument(yaml)];
-    expect(part.errors).toEqual([]);
-    const value = part.toJS();
-    const { workflow: steps = [], defaults = {}, ...keys } = Array.isArray(value) ? { workflow: value } : value;
-    const known = playbook.toJS();
-    const workflow = [...new Map([...known.workflow, ...steps].map((step) => [step.step, step])).values()];
-    if (steps.length > 0) playbook.set('workflow', playbook.createNode(workflow));
-    for (const [key, one] of Object.entries(defaults)) playbook.setIn(['defaults', key], one);
-    for (const [key, one] of Object.entries(keys)) playbook.set(key, one);
-    this.write(this.playbook, playbook.toString(UNFOLDED));
+    this.write(this.playbook, withPart(this.read(), yaml));
     this.#hasUnreadEdits = true;
   }
 
   removeStep(name: string): void {
-    const playbook = parseDocument(this.read());
-    const at = playbook.toJS().workflow.findIndex(({ step }) => step === name);
-    expect(at, `the playbook has no step ${name}`).toBeGreaterThanOrEqual(0);
-    playbook.deleteIn(['workflow', at]);
-    this.write(this.playbook, playbook.toString(UNFOLDED));
+    this.write(this.playbook, withoutStep(this.read(), name));
+  }
+
+  /** Plans the playbook, and returns the report on one line. */
+  async plan(): Promise<string> {
+    return (await this.type(`infra plan ${this.playbook}`)).replace(/\s+/g, ' ');
   }
 
   /** Adds the steps, if any, and applies the playbook. */
   async apply(steps?: string): Promise<void> {
     if (steps !== undefined) this.add(steps);
-    await this.type(`infra plan ${this.playbook}`);
+    await this.plan();
     await this.type('infra apply --confirm DIGEST');
   }
 
   /** Runs a line of the page. It must exit with 0, or with the code of its comment: `# exit 2`. */
   async type(line: string): Promise<string> {
     const [, command = '', comment = ''] = /^(.*?)(?: +# (.*))?$/s.exec(line) ?? [];
-    const typed = command.replace('DIGEST', this.#digest).match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];
+    const typed = command.replace(/\bDIGEST\b/, this.#digest).match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];
     const [program, ...words] = typed.map((word) => word.replace(/(['"])(.*?)\1/g, '$2'));
+    if (program === 'git') return this.#git(words);
     expect(program).toBe('infra');
     const { code, stdout, stderr } = await this.run(words);
     const output = stdout + stripVTControlCharacters(stderr).replace(PROGRESS, '');
@@ -163,7 +194,7 @@ export class Reader {
     const name = /^# (\S+\.\w+)\n/.exec(text)?.[1];
     if (language === 'console') await this.#session(text);
     else if (language === 'sh') await this.#script(text);
-    else if (language === 'text') expectQuoted(comparable(this.printed), comparableLines(text));
+    else if (language === 'text') expectShown(this.printed, text);
     else if (language === 'diff') this.#patch(text.replace(/^# \S+\n/, ''), name);
     else if (name !== undefined) this.#save(name, text);
     else if (language === 'yaml') this.add(text);
@@ -179,6 +210,11 @@ export class Reader {
     if (this.#hasUnreadEdits) await this.type(`infra validate ${this.playbook}`);
   }
 
+  #git(words: string[]): string {
+    const env = environment(this.folder, { GIT_CONFIG_NOSYSTEM: '1' });
+    return execFileSync('git', [...GIT_USER, ...words], { cwd: this.folder, env, encoding: 'utf8', stdio: 'pipe' });
+  }
+
   #save(name: string, text: string): void {
     this.write(name, text);
     this.#hasUnreadEdits ||= name === this.playbook;
@@ -189,7 +225,7 @@ export class Reader {
     for (const part of text.replaceAll('\\\n', '').split(/^\$ /m).slice(1)) {
       const [line = '', ...quote] = part.trimEnd().split('\n');
       const output = await this.type(line);
-      if (quote.some((one) => one !== '…')) expectQuoted(comparable(output), comparableLines(quote.join('\n')));
+      if (quote.some((one) => one !== '…')) expectShown(output, quote.join('\n'));
       this.printed += output;
     }
   }
@@ -211,25 +247,7 @@ export class Reader {
 }
 
 async function needsEmulatorFlag([verb, ...words]: string[]): Promise<boolean> {
-  if (words.includes('--emulator') || words.includes('--offline')) return false;
+  if (['--emulator', '--offline', '--replay'].some((flag) => words.includes(flag))) return false;
   const loaded = await VERBS.find(([name]) => name === verb)?.[2]();
   return inGroups(loaded?.command.flags ?? []).some(({ flag }) => flag.syntax === '--emulator');
-}
-
-/** Without what differs by the terminal, the run or the emulator: line breaks, hashes, times and its flag. */
-function comparable(output: string): string {
-  return output
-    .replace(/\\$/gm, '')
-    .replace(/\s+/g, ' ')
-    .replaceAll(' --emulator', '')
-    .replace(/\b[0-9a-f]{64}\b|\bDIGEST\b/g, 'DIGEST')
-    .replace(/\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d[:\d.]*Z?/g, 'TIME');
-}
-
-/** A `…` within a line also stands for text left out. */
-function comparableLines(quote: string): string {
-  return quote
-    .split(/[\n…]/)
-    .map((part) => comparable(part).trim())
-    .join('\n');
 }
