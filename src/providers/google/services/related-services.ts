@@ -8,7 +8,6 @@ export const SERVED_FOR: Readonly<Record<string, string>> = {
   'css.accounts.labels': 'content',
   'curationpartners.curators.curatedPackages': 'authorizedbuyersmarketplace',
   'curationpartners.curators.dataSegments': 'authorizedbuyersmarketplace',
-  'firebase.projects': 'cloudresourcemanager',
   'reseller.customers': 'admin',
 };
 

@@ -36,7 +36,6 @@ it("finds a resource by another kind's id only if both kinds name one real resou
       "androidenterprise.enterprises.webApps = androidmanagement.enterprises.webApps",
       "authorizedbuyersmarketplace.curators.curatedPackages = curationpartners.curators.curatedPackages",
       "authorizedbuyersmarketplace.curators.dataSegments = curationpartners.curators.dataSegments",
-      "cloudresourcemanager.projects = firebase.projects",
       "content.accounts.labels = css.accounts.labels",
     ]
   `);

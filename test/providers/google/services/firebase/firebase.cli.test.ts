@@ -62,6 +62,16 @@ workflow:
   expect(applied.stdout + applied.stderr).not.toContain('waiting up to');
 });
 
+test("a removed Firebase step is not needed by the project's other resources", async () => {
+  const cloud = await openProject();
+  const topic = google('orders', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` });
+  await applySteps(cloud, [topic, firebase]);
+  cloud.declare([topic]);
+  const { plan } = await cloud.plan('--prune');
+  expect(JSON.stringify(plan)).not.toContain('needed by');
+  expect(JSON.stringify(plan)).toContain('the cloud has no way to delete it');
+});
+
 test('plain Firebase Authentication is a warning until the step is applied, and then a note', async () => {
   const cloud = await openProject();
   const body = { name: 'projects/123456789012/config', subtype: 'FIREBASE_AUTH' };
