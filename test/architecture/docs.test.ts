@@ -63,3 +63,18 @@ test('every path of the repository that a Markdown file names exists', () => {
   });
   expect(missing).toEqual([]);
 });
+
+/** A page, with its anchor or its quoted heading: `docs/ci.md#limits`, or `"Limits" in docs/ci.md`. */
+const POINTER = /(?:"([^"\n]+)" in )?(?<![\w./-])(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g;
+
+test('every page and heading of the manual that the source names exists', () => {
+  const sources = FILES.filter((path) => /^src\/.*\.(?:ts|ya?ml)$/.test(path));
+  const pointers = sources.flatMap((source) =>
+    [...readFileSync(join(ROOT, source), 'utf8').matchAll(POINTER)].map(([, heading, page = '', anchor]) => ({
+      source,
+      link: [page, heading === undefined ? (anchor ?? []) : anchorOf(heading)].flat().join('#'),
+    })),
+  );
+  expect(pointers.map(({ link }) => link)).toContain('docs/guides/teams.md#postgresql');
+  expect(pointers.filter(({ link }) => !leadsSomewhere('README.md', link))).toEqual([]);
+});

@@ -35,7 +35,7 @@ export const PLANS = {
   ),
   SUCCESSOR_NOT_READY: warn(
     'The new resource does not serve yet',
-    'The plan deletes or stops using the old resource before the new one works. See docs/reference/replacing.md.',
+    'The plan deletes or stops using the old resource before the new one works. For certificates, see docs/reference/replacing.md.',
   ),
   EDIT_NOT_SENT: warn(
     'An edit has no effect on the resource',

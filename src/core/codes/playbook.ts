@@ -106,7 +106,7 @@ export const PLAYBOOK = {
   STATIC_REQUIRED: entry(
     'usage',
     'A value must be known before anything runs',
-    "infra needs this value while it loads the playbook, so it can't come from the result of another step. See docs/reference/playbook.md.",
+    "infra needs this value while it loads the playbook, so it can't come from the result of another step.",
   ),
   CONDITIONAL_ROUTE: entry(
     'usage',

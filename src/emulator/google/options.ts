@@ -94,7 +94,7 @@ export const KNOBS = {
   diskQuotaGb: 'number',
   /** Refuse a call whose quota project lacks the API, or whose caller may not use that project. */
   enforceQuotaProject: 'boolean',
-  /** Application kinds get more of Google's refusals and additions. docs/reference/emulator.md lists them. */
+  /** Application kinds get more of Google's refusals and additions. See docs/maintainers/realistic-emulator.md. */
   strictWorkloads: 'boolean',
   /** A resource needs its API enabled in its project, and its parent and network to exist. */
   strictResources: 'boolean',
