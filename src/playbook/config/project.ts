@@ -143,7 +143,10 @@ export const PROJECT_KEYS = {
   policies: optional(GLOBS, 'The rules that no write may break: `[infra/baseline, policies/*.yaml]`.'),
   exempt: optional(EXEMPTIONS, 'Resources that may break a policy: `[{ policy, urn, reason, until }]`.'),
   guard: optional(GUARD, 'Pins the target. A playbook can only tighten it.'),
-  allow_paths: optional(FOLDERS, 'Folders below this file in which playbooks may read files too: `[functions]`.'),
+  allow_paths: optional(
+    FOLDERS,
+    'Folders below this file in which playbooks may read files too: `[functions]`. `--untrusted` ignores this key.',
+  ),
   parallelism: optional(PARALLELISM, 'The number of requests at once, in all. It replaces the default bounds.'),
   eventlog: optional(TEXT, 'The event log: a file inside this folder, or a `gs://` or `s3://` bucket.'),
 };

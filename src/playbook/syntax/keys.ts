@@ -83,7 +83,7 @@ export const ROOT_KEYS = {
   ),
   unprotect: optional(
     URNS,
-    'The exact URNs of resources that a prune or `destroy` may delete although they are leftovers, or protected by default: `["google:storage:buckets:b/acme-uploads"]`.',
+    'The exact URNs of resources that a prune or `destroy` may delete although they are leftovers, or protected by default: `["google:storage:buckets:b/acme-uploads"]`. An entry counts only in the stack that owns the resource, so a playbook of several stacks needs an entry for each. A module can\'t have this key.',
   ),
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),
   workflow: optional(WORKFLOW, 'The list of steps. Only a playbook with `outputs` may have none.'),
@@ -95,7 +95,7 @@ export const ROOT_KEYS = {
 
 const UNTIL = optional(
   ANYTHING,
-  'For `ensure` steps: a condition on the live `resource`. `apply` waits until it holds, and so do the steps that need this one: `"{{ resource.status.isStable }}"`.',
+  'For `ensure` steps: a condition on the live `resource`. `apply` waits until it holds, and so do the steps that need this one: `"{{ resource.status.isStable }}"`. A field that the resource lacks counts as false. Without a `timeout`, `apply` waits for 30 minutes.',
 );
 
 export const STEP_KEYS = {
@@ -115,7 +115,7 @@ export const STEP_KEYS = {
   ),
   loop: optional(
     COLLECTION,
-    'Repeats the step for each element of a list or map: `[web, ops]`, `{ web: 80 }`, `"{{ workload.teams }}"`. Templates read `item`, or `item.key` and `item.value` of a map. `{ in: LIST, iterator: NAME }` calls the element `iter.NAME`, and a list of such loops nests them.',
+    'Repeats the step for each element of a list or map: `[web, ops]`, `{ web: 80 }`, `"{{ workload.teams }}"`. Templates read `item`, or `item.key` and `item.value` of a map. `{ in: LIST, iterator: NAME }` calls the element `iter.NAME`, and a list of such loops nests them. An empty list, or data with the key `in` or `iterator`, needs this long form.',
   ),
   timeout: optional(DURATION, 'The time limit of the step. A `timeout` under `tool` wins over it.'),
   until: UNTIL,
@@ -205,7 +205,7 @@ export const TOOL_KEYS = {
   ),
   replace_on: optional(
     TEXTS,
-    'Input fields whose edit deletes the resource and creates it again, such as `["metadata.items[startup-script]"]`.',
+    'Input fields whose edit deletes the resource and creates it again, such as `["metadata.items[startup-script]"]`. Adding or removing a listed field is an edit too, but adding `replace_on` itself replaces nothing. If a value is known only after apply and turns out unchanged, the resource stays. On Yandex, `user_data_file` covers the file\'s content.',
   ),
   auth: optional(
     AUTH,
@@ -213,7 +213,7 @@ export const TOOL_KEYS = {
   ),
   guard: optional(
     GUARD,
-    'Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`.',
+    'Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`. An owned resource without a change is not checked. A prune must pass the guard with which its step was last applied.',
   ),
   endpoint: optional(
     ENDPOINT,
@@ -229,7 +229,7 @@ export const TOOL_KEYS = {
   ),
   logical_id: optional(
     NAME,
-    "For Yandex resources and Google's service account and HMAC keys: the id by which infra recognises the resource. By default it is made from the step's name, so set it to the old id if you rename a Yandex step.",
+    "For Yandex resources and Google's service account and HMAC keys: the id by which infra recognises the resource. By default it is made from the step's name, so set it to the old id if you rename a Yandex step. To point a key's step at another key that you own, write the end of that key's URN, such as `prod.key`.",
   ),
   resource_id: optional(NAME, 'Yandex: the id of an existing resource that the step should adopt.'),
   timeout: optional(DURATION, 'The time limit of the step, such as `30s` or `5m`.'),
@@ -260,7 +260,7 @@ export const TOOL_KEYS = {
   ),
   unchecked: optional(
     TEXTS,
-    "Paths of `input` where a field or value that is newer than infra's tables is sent as written, such as `[template.scaling.warmPoolRatio]`. On Yandex: only a platform or a disk's type.",
+    "Paths of `input` where a field or value that is newer than infra's tables is sent as written, such as `[template.scaling.warmPoolRatio]`. On Yandex: only a platform or a disk's type. The key does not work where infra defines the inputs, as for a project, folder, grant or secret version. A GKE cluster's unchecked field `x` is updated as `desiredX`.",
   ),
   revision: optional(
     TEXT,

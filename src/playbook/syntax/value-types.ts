@@ -65,7 +65,11 @@ export const FILESET = valueType<FilesetSpec>('a mapping', () => {
     exclude: z.optional(patterns).check(z.describe('Patterns of the files to leave out.')),
     ignore_file: z
       .optional(path)
-      .check(z.describe('A file such as .gitignore, from `folder`. The files that it names are left out.')),
+      .check(
+        z.describe(
+          'A file such as .gitignore, from `folder`. The files that it names are left out. Only this file then counts: infra uploads a file that only another .gitignore names.',
+        ),
+      ),
     missing_ignore_file: z
       .optional(z.enum(['fail', 'warn']))
       .check(z.describe('Whether a plan fails or only warns if `ignore_file` does not exist. By default it fails.')),

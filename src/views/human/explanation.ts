@@ -107,8 +107,9 @@ function fieldSections(subject: string, fields: readonly FieldRow[]): string[] {
 
 function factLines([key, values]: readonly [string, readonly string[]]): string[] {
   const heading = HEADINGS[key] ?? upperFirst(key).replaceAll('_', ' ');
-  const line = `${heading}: ${values.join(', ')}`;
   if (values.length === 0) return [];
+  if (key === 'notes' && values.length > 1) return factLines([key, [values.join(' ')]]);
+  const line = `${heading}: ${values.join(', ')}`;
   if (line.length <= MAX_LINE) return [line];
   return [`${heading}:`, ...(AFTER_FIELDS.includes(key) ? wrappedList(values) : values.map((value) => `  ${value}`))];
 }

@@ -45,6 +45,7 @@ import { limitsOf } from './unsupported-methods.ts';
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
 const BY_GENERAL_RULES =
   "This kind is generic: it rests on general rules from Google's API description. Google may refuse a planned update.";
+const UNLISTED = "Google can't list this kind. To adopt or rename a resource, write its `name` into the step.";
 const NOT_RUN_LIVE = 'No kind was run against the live cloud.';
 
 const CONTENT_ROWS = [
@@ -161,7 +162,7 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
   // The API tables may add reads to a kind that is written by hand.
   const reads = main.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
   const names = [...actions.map(({ spec }) => spec.name), ...(reads ?? []).map((action) => `google.${action.name}`)];
-  const notes = main.spec.generic ? definition.notes : undefined;
+  const { notes } = definition;
   const facts = {
     actions: names,
     keys: keysOf(main.spec.name),
@@ -214,7 +215,9 @@ function explainGeneric(
   const name = ['google', api.name, ...path].join('.');
   if (path.length > 0)
     return { name, facts: {}, fields: [memberRow(holder, path.at(-1) ?? ''), ...fields], ...NO_EXAMPLE };
-  const allNotes = [notes ?? [], withoutCreateNote(collection) ?? [], ownPlaceNote(main, api) ?? []].flat();
+  const isNamedByGoogle = mayOmitName(collection) && collection.create?.carries === undefined;
+  const unlisted = isNamedByGoogle && collection.list === undefined ? UNLISTED : [];
+  const allNotes = [notes ?? [], withoutCreateNote(collection) ?? [], ownPlaceNote(main, api) ?? [], unlisted].flat();
   const inUse = collections.filter((one) => one.version === collection.version);
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),
@@ -223,11 +226,10 @@ function explainGeneric(
     keys: keysOf(main, collection),
     traits: actions.every(({ kind }) => kind === 'read') ? [] : [protectionTrait(traits?.protectedByDefault === true)],
     short_references: completedFields(api.rules.references),
-    found_by:
-      mayOmitName(collection) && collection.create?.carries === undefined
-        ? (api.rules.naming.foundBy ??
-          api.rules.naming.uniqueBy ?? ['displayName, shortName, title or email, else all declared fields'])
-        : [],
+    found_by: isNamedByGoogle
+      ? (api.rules.naming.foundBy ??
+        api.rules.naming.uniqueBy ?? ['displayName, shortName, title or email, else all declared fields'])
+      : [],
     ...(allNotes.length === 0 ? {} : { notes: allNotes }),
     version: [collection.version],
     other_versions: api.versions.filter((other) => other !== collection.version),

@@ -111,3 +111,14 @@ it.each([
   const { stdout } = await (await openCloudInside()).run(['explain', kind]);
   expect(stdout).toContain(`Traits: ${isProtected ? '' : 'not '}protected by default`);
 });
+
+it.each([
+  ['google.iam.bindings', /take no `condition`/],
+  ['google.storage.hmacKeys', /resource\.accessId/],
+  ['google.iap.iapSettings', /set it to null\. Google's API has no create/],
+  ['google.dataform.teamFolders', /can't list this kind/],
+  ['yandex.serverless.container', /delete their group\. To let the container pull/],
+])('prints the notes of %s as prose', async (kind, note) => {
+  const { stdout } = await (await openCloudInside()).run(['explain', kind]);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(note);
+});

@@ -383,7 +383,7 @@ function ruleKind(list: keyof typeof SIDES, direction: string, example: JsonObje
   const fields = sides.map((side) => ({ ...mapField(side, (value) => ({ value, problems: [] })), required: true }));
   return elementKind(list, TITLE_FIELD, fields, {
     noun: `perimeter ${direction} rule`,
-    notes: `One ${direction} rule of a service perimeter, known by its \`title\`. \`${sides.join('` and `')}\` are set exactly as you declare them, and have the fields of \`google.${PERIMETER}.status.${list}\`. \`config: spec\` adds it to the dry-run configuration instead of the enforced one. The other rules stay.`,
+    notes: `One ${direction} rule of a service perimeter, known by its \`title\`. \`${sides.join('` and `')}\` are set exactly as you declare them, and have the fields of \`google.${PERIMETER}.status.${list}\`. \`config: spec\` adds it to the dry-run configuration instead of the enforced one. The other rules stay. A new \`title\` creates a new rule. Name projects by their number.`,
     words: { subject: '"{title}" of {perimeter}', verbs: ['add', 'remove'] },
     example: { perimeter: EXAMPLE, ...example },
     dangers: { title: crosses },

@@ -37,6 +37,10 @@ function doubtOfCluster({ initialUser }: JsonObject): ForeseenRefusal | null {
 
 const cluster = refine('alloydb.clusters', {
   summary: '{databaseVersion}',
+  extend: () => ({
+    notes:
+      "A secondary cluster names its primary in `secondaryConfig.primaryClusterName`. The primary's step does not name its secondaries.",
+  }),
   create: { doubt: doubtOfCluster },
   coversMethods: { createsecondary: 'google.alloydb.clusters' },
   requests: { complete: { create: secondaryIf(({ secondaryConfig }) => secondaryConfig != null) } },

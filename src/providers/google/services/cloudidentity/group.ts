@@ -71,7 +71,11 @@ export const refinement = refine('cloudidentity.groups', {
   ],
   dangers: { 'dynamicGroupMetadata.queries.query': admitsIf },
   accessEffect,
-  extend: ({ actions }) => ({ actions: takingAuthority(actions) }),
+  extend: ({ actions }) => ({
+    actions: takingAuthority(actions),
+    notes:
+      '`authoritative: true` has no effect in `defaults.input`, or on a dynamic group. If you delete a group, a new group with the same address has none of its roles.',
+  }),
 });
 
 function accessEffect({ change }: AccessWrite, group: JsonObject): AccessEffect {

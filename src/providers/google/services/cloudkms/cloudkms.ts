@@ -78,6 +78,8 @@ const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
   },
   extend: (built) => ({
     ...withDestruction(withNamedCreate(built)),
+    notes:
+      "A new `revision` adds a version, which does not become the key's primary version. The step's former version stays, and each apply exits 2 until you `forget` that version.",
     write: async (operation, writing) => (await import('./key-write.ts')).writeVersion(built, operation, writing),
   }),
 });

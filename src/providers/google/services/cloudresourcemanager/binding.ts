@@ -141,7 +141,7 @@ export function defineBinding(holder: Holder): ResourceDefinition {
     ...policyEntry(holder.permissions, observe),
     type: 'binding',
     noun: 'grant',
-    notes: 'Grants are additive: the other entries of a policy stay, unless the step is [authoritative](grants.md).',
+    notes: 'Grants are additive: the other entries of a policy stay, unless the step has `authoritative`.',
     words: { subject: 'of {role} to {member} on {resource}', verbs: ['add', 'remove'], columns: COLUMNS },
     fields: { resource: 'identity', role: 'identity', member: 'identity', condition: 'identity' },
     result: resultShape(['resource', 'role', 'member'], ['condition']),

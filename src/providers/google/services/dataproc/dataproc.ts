@@ -30,6 +30,7 @@ export const refinement = refine('dataproc.clusters', {
     'config.lifecycleConfig.idleDeleteTtl': expiresAfter,
   },
   deletion: { holdsData: true },
+  extend: () => ({ notes: "infra can't update a cluster's `config`, although a plan shows such an edit as a change." }),
   fields: {
     'config.workerConfig.numInstances config.secondaryWorkerConfig.numInstances': { moved: AUTOSCALING },
     'config.workerConfig.numInstances': pinned(2),

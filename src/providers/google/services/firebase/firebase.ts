@@ -11,6 +11,6 @@ export const refinement = refine('firebase.projects', {
   coversMethods: { addFirebase: 'google.firebase.projects' },
   create: {
     setUp: { path: 'projects/*:addFirebase', operation: true },
-    note: 'The create adds Firebase to an existing project. Nobody can remove it, except by deleting the project.',
+    note: 'The create adds Firebase to an existing project. Nobody can remove it, except by deleting the project. Name this step in the `depends_on` of Hosting sites and other Firebase products.',
   },
 });

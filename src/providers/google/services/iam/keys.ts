@@ -21,12 +21,20 @@ const accountKey = refine('iam.serviceAccounts.keys', {
   compare: { notReturned: ['privateKeyType'] },
   lock: { per: 'parent' },
   replacement: NO_REPLACEMENT,
+  extend: () => ({
+    notes:
+      'To change `keyAlgorithm`, give the step a new `revision` too. If you move the step to another service account, `apply` deletes the old key.',
+  }),
 });
 
 const scimToken = refine('iam.workforcePools.providers.scimTenants.tokens', {
   secrets: { issued: { field: 'securityToken' } },
   // A deleted token stays for 30 days.
   replacement: { reservesName: true },
+  extend: () => ({
+    notes:
+      'Google returns the token only once, in `securityToken`. Store it in a secret version in the same apply. To rotate it, change `name`.',
+  }),
 });
 
 export const refinement = [accountKey, scimToken];

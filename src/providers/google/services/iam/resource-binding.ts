@@ -51,7 +51,7 @@ const grant = defineBinding({
 export const kind: ResourceDefinition = {
   ...grant,
   notes:
-    '`google.iam.bindings` works on any resource that has an IAM policy, and on BigQuery datasets. Its `resource` is a full name, a `gs://` URL, or `{{ steps.<step>.resource }}`.',
+    "`google.iam.bindings` works on any resource that has an IAM policy, and on BigQuery datasets. Its `resource` is a full name, a `gs://` URL, or `{{ steps.<step>.resource }}`. BigQuery's tables and routines take no `condition`. To move a grant from a dataset's `access` or a bucket's `acl` to its own step, make both edits in one apply. Otherwise a later prune may need `--include-found` to revoke the grant.",
   example: {
     resource: '//pubsub.googleapis.com/projects/acme-logs/topics/audit',
     role: 'roles/pubsub.publisher',

@@ -29,6 +29,10 @@ const SETTINGS = [
 export const refinement = ['iap', 'iap.iap_web', 'iap.iap_web.services', 'iap.iap_web.services.versions'].map((owner) =>
   refine(`${owner}.iapSettings`, {
     noun: 'IAP settings',
+    extend: () => ({
+      notes:
+        "`name` is the protected resource's name with /iapSettings at its end, as in projects/acme-web/iap_web/compute/services/shop/iapSettings. To clear a setting, set it to null.",
+    }),
     update: { maskPrefix: 'iapSettings.', ownUpdates: SETTINGS.map((setting) => [setting]) },
     dangers: {
       'accessSettings.allowedDomainsSettings.enable': protects(),

@@ -51,7 +51,7 @@ export const refinement = [
     hooks: { afterRead: tellOfFirebaseAuth },
     create: {
       setUp: { path: 'projects/*/identityPlatform:initializeAuth' },
-      note: 'The create turns Identity Platform on in a project with billing. Nobody can turn it off again.',
+      note: 'The create turns Identity Platform on in a project with billing. Nobody can turn it off again. The step does not upgrade a project that has plain Firebase Authentication.',
     },
     dangers: { ...SIGN_UP, 'signIn.anonymous.enabled': allowsIfOn('public-access'), authorizedDomains: allowsEach() },
   }),

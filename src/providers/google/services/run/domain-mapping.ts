@@ -24,6 +24,7 @@ export const refinement = refine('run.domainmappings', {
   // It is not ready until the domain's DNS records are set.
   health: { states: { RECONCILING: 'waiting' } },
   noun: 'domain mapping',
+  extend: () => ({ notes: '`name` is the domain, such as shop.acme.example.' }),
   order: { uses: mappedService, passesCallsOn: true },
   compare: {
     notReturned: ['spec.forceOverride'],

@@ -28,4 +28,5 @@ export const refinement = refine('storage.hmacKeys', {
   dangers: { state: loosens('protection-off', ['INACTIVE', 'ACTIVE']) },
   lock: { per: 'parent' },
   replacement: NO_REPLACEMENT,
+  extend: () => ({ notes: "The key's public id is `resource.accessId`." }),
 });
