@@ -2,10 +2,9 @@
 export const EXIT_MEANINGS = {
   done: 'The command succeeded. A plan also exits 0 if it has changes or blocked steps.',
   bug: 'A [bug](../guides/troubleshooting.md) in `infra`.',
-  pending:
-    'Something is left to do: a plan with `--detailed-exitcode` has changes, an apply held a change back or left a stack for the next plan, such a plan, an apply or `exec` has an [open edit](editing.md), `destroy` left a resource, `drift` or `orphans` found something, `adopt` did not find a resource, or `fmt --check` found a file to format.',
+  pending: 'Something is left to do. For example, `apply` held a delete back, or `drift` found a change.',
   usage: 'The command line, playbook or configuration is not valid.',
-  auth: 'Authentication failed, or a permission is missing.',
+  auth: 'A credential is missing or was refused, or a permission is missing.',
   refused: '`infra` refused to go on, for example because of a stale digest, a guard, a lock or a blocked step.',
   provider: 'A request to the cloud failed, or the event log could not be read or written.',
   uncertain: 'The apply is partly done, or the outcome of a request is not known. The report says how to go on.',

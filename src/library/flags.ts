@@ -99,7 +99,7 @@ const COMMON_FLAGS = {
   ),
   impersonate: single(
     '--impersonate <account>',
-    'act as this Google service account; A,B acts as B through A (env GOOGLE_IMPERSONATE_SERVICE_ACCOUNT)',
+    'act as this Google service account; A,B acts as B through A, which needs roles/iam.serviceAccountTokenCreator on B (env GOOGLE_IMPERSONATE_SERVICE_ACCOUNT)',
     serviceAccounts,
   ),
   endpoint: single('--endpoint <url>', 'send API requests to this URL instead of Google; implies --allow-endpoint'),

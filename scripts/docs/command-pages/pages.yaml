@@ -15,20 +15,28 @@ demo:
 
 init:
   purpose: Starts a repository with a first playbook, an `infra.yaml`, and a schema for your editor. Unlike `terraform init`, it downloads nothing. Run it again only with `--access`, which updates [a pipeline's roles](../guides/pipeline-roles.md).
-  see: "[the tutorial](../tutorial.md), [pipelines](../ci.md), [Yandex Cloud](../reference/yandex.md)"
+  see: "[the tutorial](../tutorial.md), pipelines on [GitHub](../ci.md), on [GitLab](../guides/gitlab.md) and [for Yandex Cloud](../guides/yandex-pipeline.md), [Yandex Cloud](../reference/yandex.md)"
   exits: { 0: The files are written. }
   examples:
     - { title: Start a repository, in: empty, run: [init --project acme-shop --yes] }
     - title: Start one with a pipeline for GitHub Actions
+      text: |-
+        The workflows pin `actions/checkout` and `actions/setup-node` to commits, so keep those up to date. On GitHub Enterprise Server, pass `--issuer`, and write your runners' label in `runs-on`.
       in: empty
       run: [init --ci github --project acme-shop --repository-id 4711 --yes]
 
 import:
-  purpose: Writes a playbook from resources that already exist, or from a Terraform state. It changes neither the cloud nor the event log. To own the resources, run [`infra adopt`](adopt.md) on that playbook.
+  purpose: |-
+    Writes a playbook from resources that already exist, or from a Terraform state. It changes neither the cloud nor the event log. To own the resources, run [`infra adopt`](adopt.md) on that playbook.
+
+    From Terraform, prefer a state to a plan's JSON. The JSON loses unknown values that pass through `locals` or `dynamic` blocks. If a state has resources of both clouds, pass one cloud's credential with `--credential`. Set the other as the stack's `credential` in config.yaml.
   see: "[existing resources](../guides/existing-resources.md), [coming from Terraform](../guides/from-terraform.md)"
   exits: { 0: The playbook is written., 4: null, 6: null }
   examples:
-    - { title: Import the topics of a project, run: [import --from projects/acme-shop --kind pubsub.topics --emulator] }
+    - title: Import the topics of a project
+      text: |-
+        `--kind` also takes `folder`, `project`, `billing_link`, `service` and `binding`.
+      run: [import --from projects/acme-shop --kind pubsub.topics --emulator]
     - title: Write the playbook to a file, and check it
       run: [import --from projects/acme-shop --kind run.services --out web.yaml --emulator, validate web.yaml]
 
@@ -56,7 +64,10 @@ plan:
       in: written
       run: [plan --target orders --emulator]
     - title: Delete what has left the playbook
-      text: Here the topic has got another name. The plan deletes the old topic, unless you pass `--no-prune`.
+      text: |-
+        Here the topic has got another name. The plan deletes the old topic, unless you pass `--no-prune`.
+
+        To delete only some of the removed resources, give `--target` or `--exclude` their URN, or the name of their former step. `--exclude` also leaves out the steps that depend on the excluded step. The plan keeps the former resources of those steps too.
       in: renamed
       run: [plan --brief --emulator]
 
@@ -103,7 +114,12 @@ destroy:
       8: null,
     }
   examples:
-    - { title: Destroy a stack, run: [destroy --emulator, destroy --emulator --confirm <digest>] }
+    - title: Destroy a stack
+      text: |-
+        `destroy` deletes the resources of steps that you have removed only if you pass `--prune`, whatever the playbook says about pruning. Once `destroy` has begun on a stack, other stacks can't read that stack's outputs.
+
+        `destroy` ignores the order that an environment's `after` sets. An ephemeral stack may have no playbook any more. `destroy` then signs in as the playbooks in your checkout do, or else with the stack's `credential` in config.yaml.
+      run: [destroy --emulator, destroy --emulator --confirm <digest>]
     - { title: Destroy one resource, run: [destroy --target web --emulator] }
 
 exec:
@@ -120,23 +136,27 @@ exec:
 
 ci:
   purpose: Runs in a job of GitHub Actions or GitLab CI. It posts the plan on a pull request, applies that plan after the merge, and keeps an issue open while there is drift, or an unmanaged resource. [`infra init --ci`](init.md) writes the jobs for you.
-  see: "[pipelines](../ci.md)"
+  see: "pipelines on [GitHub](../ci.md), on [GitLab](../guides/gitlab.md) and for [Yandex Cloud](../guides/yandex-pipeline.md)"
   exits:
     {
-      0: The job has done its work.,
-      2: The command that it ran left something to do.,
+      0: "The job has done its work. Findings of `drift`, held deletes of removed steps and open edits also give 0.",
+      2: The command that it ran left something else to do.,
       4: null,
-      5: null,
+      5: "`infra` refused to go on, or the plan has a blocked step.",
       6: null,
       7: null,
     }
   examples:
-    - {
-        title: Post the plan on a pull request,
-        job: pull_request,
-        run: [ci plan --stack prod -- --set release=v2 --emulator],
-      }
-    - { title: Check for drift on a schedule, job: schedule, run: [ci drift --stack prod -- --emulator] }
+    - title: Post the plan on a pull request
+      text: |-
+        This job stores no plan beside the event log. So `ci apply` can't check the plan's age with `--max-age`.
+      job: pull_request
+      run: [ci plan --stack prod -- --set release=v2 --emulator]
+    - title: Check for drift on a schedule
+      text: |-
+        `ci drift` always adds `--grants`, so it also finds roles that were granted by hand.
+      job: schedule
+      run: [ci drift --stack prod -- --emulator]
 
 show:
   purpose: Shows what is there now. Alone, it lists the resources that your stacks own, from the event log. With a step's name or a resource's URN, it reads that resource from the cloud.
@@ -181,20 +201,39 @@ drift:
       6: null,
     }
   examples:
-    - { title: Check a stack, run: [drift --stack prod --emulator] }
-    - { title: Find a change that was made by hand, in: drifted, run: [drift --stack prod --emulator], exit: 2 }
+    - title: Check a stack
+      text: |-
+        If your stacks have different values for one secret variable, run `drift --stack NAME` for each stack, with that stack's value.
+
+        Say a step's input or an output reads another step's result, and that result has changed. `drift` then reports the step or output as modified. It needs your playbook for this check, and skips a value that a template transforms.
+      run: [drift --stack prod --emulator]
+    - title: Find a change that was made by hand
+      text: |-
+        Add `--who` to see who made each change. It finds no author for Google's liens, or for Yandex's buckets, registries and service account keys.
+
+        To silence a finding, write an `ignore` entry in infra.yaml. An entry for a project hides none of the project's grants. For a changed output, write `field: outputs.NAME`, and the URN of the resource that the output reads. If you don't own that resource, the URN is `infra:stacks:output:STACK/NAME`.
+      in: drifted
+      run: [drift --stack prod --emulator]
+      exit: 2
     - title: Find a change behind Terraform's back
+      text: |-
+        The report shows some names as `***redacted***`. An `ignore` entry with that text covers all of those names. On Yandex Cloud, `--who` can't tell Terraform's writes from other writes by the same account.
       in: terraformed
       run: [drift --from-terraform terraform.tfstate --emulator]
       exit: 2
 
 orphans:
-  purpose: Lists the resources that a stack still owns, but that no playbook declares any more. It changes nothing. Delete them with [`infra plan`](plan.md), or keep them with [`infra forget`](forget.md).
+  purpose: Lists the resources that a stack still owns, but that no playbook declares any more. It changes nothing. To delete them, [plan](plan.md) and apply. Or keep them with [`infra forget`](forget.md).
   see: "[ownership](../reference/ownership.md), [cleaning up a project](../guides/cleaning-up.md)"
   exits: { 0: Nothing was found., 2: Something was found., 4: null, 6: null }
   examples:
     - { title: Check a stack, run: [orphans --emulator] }
-    - { title: Find a topic that has left the playbook, in: renamed, run: [orphans --emulator], exit: 2 }
+    - title: Find a topic that has left the playbook
+      text: |-
+        To see only new findings, give `--known` an earlier JSON report. A known resource may then show the dependents that it had in that report. Run without `--known` to read them afresh.
+      in: renamed
+      run: [orphans --emulator]
+      exit: 2
 
 adopt:
   purpose: Records live resources as yours, as they are now. Use it after [`infra import`](import.md), or to accept a change that somebody made by hand. It shows a plan first, which you confirm.
@@ -210,11 +249,11 @@ adopt:
     }
   examples:
     - { title: Take over existing resources, in: unowned, run: [adopt --emulator, adopt --emulator --confirm <digest>] }
-    - {
-        title: "Accept a change, and edit the playbook to match",
-        in: drifted,
-        run: [adopt --target orders --write --emulator],
-      }
+    - title: Accept a change, and edit the playbook to match
+      text: |-
+        If the value comes from a variable, `--write` looks for that variable's uses only in the playbooks that infra.yaml lists. If several stacks share the variable, `--write` puts the new value into this stack's own file of variables.
+      in: drifted
+      run: [adopt --target orders --write --emulator]
 
 forget:
   purpose: Stops owning a resource, and leaves it as it is in the cloud, as `terraform state rm` does. Remove its step too, or the next apply owns it again.
@@ -227,7 +266,10 @@ forget:
     }
   examples:
     - { title: Forget one resource (state rm), run: [forget web --emulator, forget web --emulator --confirm <digest>] }
-    - { title: Forget a whole stack, run: [forget --stack prod --emulator] }
+    - title: Forget a whole stack
+      text: |-
+        On Yandex Cloud, forgotten resources keep the labels with which `infra` marked them as its own.
+      run: [forget --stack prod --emulator]
 
 why:
   purpose: Shows everything that the event log knows about one resource. Given a user, group or service account, it lists that member's roles and the steps that grant them.
@@ -238,7 +280,10 @@ why:
     - { title: See what a member may do, in: granted, run: ["why group:support@acme.example --emulator"] }
 
 log:
-  purpose: Works on the event log, the append-only record that `infra` keeps in place of a state file. For everyday questions, [`infra history`](history.md) and [`infra show`](show.md) are easier to read.
+  purpose: |-
+    Works on the event log, the append-only record that `infra` keeps in place of a state file. For everyday questions, [`infra history`](history.md) and [`infra show`](show.md) are easier to read.
+
+    `log copy` to a `gs://` or `s3://` URL writes to the real bucket, even after a rehearsal on the emulator.
   see: "[the event log](../reference/event-log.md), [a team's log](../guides/teams.md)"
   exits:
     { 0: The command succeeded., 4: null, 5: A row was changed or removed., 6: The log could not be read or written. }
@@ -259,12 +304,16 @@ validate:
     - { title: Find a typo, in: written, edit: [labels, lables], run: [validate shop.yaml], exit: 3 }
 
 explain:
-  purpose: Looks up an error code, a key of a playbook, the inputs of a kind of resource, a module that ships with `infra`, or the counterpart of a Terraform type. It works offline.
+  purpose: Looks up an error code, a key of a playbook, of infra.yaml or of config.yaml, the inputs of a kind of resource, a module that ships with `infra`, or the counterpart of a Terraform type. It works offline.
   see: "[error codes](../reference/errors.md), [actions](../reference/actions.md)"
   exits: { 0: The explanation is printed. }
   examples:
     - { title: Look up an error, run: [explain DIGEST_STALE] }
-    - { title: Look up a kind of resource, run: [explain google.pubsub.topics], lines: 16 }
+    - title: Look up a kind of resource
+      text: |-
+        Add `--docs` for Google's description of each field. That flag downloads the API's description, and keeps it for 30 days in `~/.cache/infra/discovery`, or below `XDG_CACHE_HOME`.
+      run: [explain google.pubsub.topics]
+      lines: 16
     - { title: Look up a Terraform type, run: [explain google_pubsub_topic], lines: 12 }
 
 fmt:
@@ -288,7 +337,10 @@ graph:
   see: "[output formats](../reference/formats.md)"
   exits: { 0: The graph is printed. }
   examples:
-    - { title: Draw for Graphviz, run: [graph shop.yaml] }
+    - title: Draw for Graphviz
+      text: |-
+        An arrow from A to B means that step B waits for step A. If the arrow is dashed, B runs even if A fails. To see each step's change too, run `infra plan --format dot`.
+      run: [graph shop.yaml]
     - { title: Draw for a Markdown file, run: [graph shop.yaml --format mermaid] }
 
 schema:
@@ -334,7 +386,10 @@ recover:
         after: [recover --emulator, unlock <id> --force --emulator],
         run: [recover --emulator],
       }
-    - { title: Confirm that no request is unfinished, run: [recover --emulator] }
+    - title: Confirm that no request is unfinished
+      text: |-
+        With `--format json`, each request has a `verdict`: `found`, `not_found`, `unreadable` or `conflict`. A delete that succeeded has `not_found`.
+      run: [recover --emulator]
 
 unlock:
   purpose: Removes the lock that a dead run has left on a stack, as `terraform force-unlock` does. The error that names the lock has its id.

@@ -242,7 +242,7 @@ export const GOOGLE = {
   ),
   EMPTY_NOT_SENT: warn(
     'An empty value is not sent',
-    'The step sets a field to `null`, `0`, `false` or `{}`, and the live resource does not show that. Either an earlier release has recorded the value without sending it, or no update can set it. infra does not replace a resource for this difference.',
+    'The step sets a field to `null`, `0`, `false` or `{}`, and the live resource does not show that. Either the log has the value although no apply has sent it, or no update can set it. infra does not replace a resource for this difference.',
   ),
   SOURCE_CHANGED: note(
     'New content is deployed',

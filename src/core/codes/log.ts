@@ -50,7 +50,7 @@ export const LOG = {
   ),
   LOG_HAS_SECRETS: warn(
     'Older rows of the log hold secrets',
-    'Earlier releases and other tools logged some secrets, and `log copy` copies them too.',
+    'Some rows of the event log have a secret in clear text, as when another tool wrote them. `log copy` copies those secrets too.',
   ),
   OUTPUT_WRITE: entry(
     'provider',

@@ -9,7 +9,7 @@ export const POLICIES = {
   POLICY_UNDECIDED: entry(
     'refused',
     "A policy can't be decided",
-    "The policy's condition ended in an error, needed too much work, or depends on a value that infra can't tell: a secret, or one that Google picks on a create. infra treats that as a violation. If the value is a hidden one that the write keeps, this is only a warning.",
+    "The policy's condition ended in an error, needed too much work, or depends on a value that infra can't tell: a secret, or one that Google picks on a create. infra treats that as a violation. If the value is a hidden one that the write keeps, this is only a warning. Google's own constraints for Cloud Run and Cloud DNS read fields that the API lacks, so you must rewrite those.",
   ),
   POLICY_INVALID: entry(
     'usage',

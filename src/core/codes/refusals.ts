@@ -147,7 +147,7 @@ export const REFUSALS = {
   ),
   OTHER_RESOURCE: note(
     'The step now means another resource',
-    "The step's name or place differs from your last apply, as after a new `region` in `defaults`. Nothing is moved or copied from the old resource to the new one. Pruning deletes the old one, unless it is protected or still declared.",
+    "The step's name or place differs from your last apply, as after a new `region` in `defaults`. Nothing is moved or copied from the old resource to the new one. If the playbook prunes, as it does by default under `reconcile: enforce`, `apply` deletes the old one, unless it is protected or still declared.",
   ),
   SKIPPED_BUT_OWNED: note(
     "A skipped step's resource stays",
@@ -205,7 +205,7 @@ export const REFUSALS = {
   ),
   STILL_OWNED: warn(
     'This destroy leaves a resource behind',
-    'The stack owns the resource, or an interrupted run was creating it, but this `destroy` does not delete it. For example, you have removed its step, and did not pass `--prune`. `destroy` will exit 2.',
+    'The stack owns the resource, or an interrupted run was creating it, but this `destroy` does not delete it. For example, you have removed its step, and did not pass `--prune` to `destroy`. `destroy` will exit 2.',
   ),
   STEP_MOVED: warn(
     'The step has moved to another stack',
