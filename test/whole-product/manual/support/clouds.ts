@@ -43,7 +43,7 @@ export async function onRealisticCloud(reader: Reader, apis: readonly string[], 
 
 /** Moves the reader to a fake `yc` that the scene controls. */
 export async function onFakeYc(reader: Reader) {
-  const cloud = await openYcCloudInside({ images: undefined });
+  const cloud = await openYcCloudInside({ images: [] });
   reader.moveTo(cloud);
   return cloud;
 }
