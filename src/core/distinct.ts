@@ -7,3 +7,8 @@ export function distinctBy<T>(items: Iterable<T>, keyOf: (item: T) => unknown, w
   }
   return [...byKey.values()];
 }
+
+/** Drops each item that has the JSON of another. */
+export function distinctJson<T>(items: Iterable<T>): T[] {
+  return distinctBy(items, (item) => JSON.stringify(item));
+}

@@ -1,6 +1,6 @@
 // The outputs that pass between stacks that are joined by `needs`.
 
-import { distinctBy } from '../distinct.ts';
+import { distinctJson } from '../distinct.ts';
 import type { OutputsRow } from '../log/stack-rows.ts';
 import type { Value } from '../values/value.ts';
 import { joinSources, NO_SOURCES, placedAt, type Sources } from './result-sources.ts';
@@ -70,5 +70,5 @@ export function uncheckedIn(playbook: Playbook): number {
 export function outputsReadBy(playbook: Playbook): readonly OutputRead[] {
   const all = playbooksIn(playbook).flatMap(({ outputsRead = [] }) => outputsRead);
   const fromLog = all.filter(({ stack }) => !playbook.selectedStacks?.has(stack));
-  return distinctBy(fromLog, (one) => JSON.stringify(one));
+  return distinctJson(fromLog);
 }

@@ -1,6 +1,6 @@
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
-import { distinctBy } from '../../core/distinct.ts';
+import { distinctJson } from '../../core/distinct.ts';
 import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
 import { excludeFilesOf, trackedIn } from '../../eventlog/file/git.ts';
@@ -98,7 +98,7 @@ async function loadWithNeeds(
   }
   // Every playbook reports the problems of infra.yaml's defaults.
   const repeated = results.flatMap((result) => result.diagnostics);
-  const diagnostics = distinctBy(repeated, (found) => JSON.stringify(found));
+  const diagnostics = distinctJson(repeated);
   const [first, ...others] = results.flatMap((result) => result.playbook ?? []);
   const scope = results[0]?.scope;
   if (first && scope && results.every(({ playbook }) => playbook !== null)) {

@@ -8,7 +8,7 @@ import { advice, finished } from '../../core/command-hints.ts';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { Authored } from '../../core/documents/authors-and-unmanaged.ts';
 import { lastingUsers } from '../../core/documents/authors-and-unmanaged.ts';
-import { AUTHOR_TOOLS, VERDICTS } from '../../core/documents/enums.ts';
+import { VERDICTS } from '../../core/documents/enums.ts';
 import type { KnownFindings, TrackedFinding } from '../../core/news/finding-lifecycle.ts';
 import {
   type Finding,
@@ -22,6 +22,7 @@ import {
 } from '../../core/news/findings.ts';
 import { addressMark, marksOfShownField, sightMark } from '../../core/news/how-findings-end.ts';
 import { grantName, trackedInEntry } from '../../core/news/nightly-report.ts';
+import { storedAuthor } from '../../core/news/stored-author.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { exceededLimit } from '../../core/text/json-limits.ts';
 import { decodeText, NOT_TEXT } from '../../core/text/text-encoding.ts';
@@ -39,14 +40,7 @@ const optionalList = <Keys extends z.core.$ZodShape>(keys: Keys) => z._default(z
 const LIMITS = { levels: 200, values: 5_000_000 };
 
 // Only the keys that identify a finding are required.
-const author = z.object({
-  who: text,
-  via: z.nullable(text),
-  time: text,
-  method: text,
-  tool: z.nullable(z.enum(AUTHOR_TOOLS)),
-});
-const AUTHORED = { changed_by: z.optional(z.nullable(z.array(author))) };
+const AUTHORED = { changed_by: z.optional(z.nullable(z.array(storedAuthor))) };
 const SIDES = { desired: json, actual: json };
 const entry = z.object({
   urn: text,

@@ -1,12 +1,11 @@
 // Finds the files that a source of `--from-terraform` stands for, on a disk or on stdin.
 
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
-import { orNull } from '../../core/values/value.ts';
 import { systemCode } from '../../eventlog/problems.ts';
-import { fileInfo, limitedBytes, MAX_BYTES, readBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
+import { fileInfo, isFolder, limitedBytes, MAX_BYTES, readBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
 import type { System } from '../system/system.ts';
 
 /** A file that should hold a state. */
@@ -104,8 +103,4 @@ function entriesOf(path: string, shownAs: string) {
     const detail = `The folder ${shownAs} can't be listed (${systemCode(error)}), and may hold a state.`;
     throw failure('FILE_UNREADABLE', detail, 'name the folders or files of the states');
   }
-}
-
-function isFolder(path: string): boolean {
-  return orNull(() => statSync(path))?.isDirectory() === true;
 }

@@ -11,7 +11,7 @@
 //                                                          itself. The read blocks the step, which holds the delete.
 
 import { append } from '../../core/graph.ts';
-import { allClaims, type Owned } from '../../core/log/fold.ts';
+import { claimsOfStep, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
   displayObject,
@@ -259,7 +259,7 @@ export class StepMatcher {
     const ownership = this.#ownership;
     const { desired } = item.declaration;
     const late = lateGrantOf(item, desired, (address) => this.#steps.get(address)?.spec.kind === 'ensure');
-    const ofAddress = this.#claimsByStep().get(localAddress(item.step)) ?? [];
+    const ofAddress = claimsOfStep(ownership.model, localAddress(item.step));
     const applied = ofAddress.filter((one) => one.stack === (item.stack ?? claim.stack) && hasApplied(item, one));
     if (!mayDeclareGrant(late, grant) || meansApplied(ownership, item, desired, applied)) return null;
     // A new resource, such as a log sink, may act as an agent of the cloud that has grants already.
@@ -318,8 +318,6 @@ export class StepMatcher {
   readonly #hasOwnResource = once((item: LinkedStep) =>
     this.#ownership.model.owned.has(this.resources.recordedUrn(item) ?? ''),
   );
-
-  readonly #claimsByStep = lazily(() => Map.groupBy(allClaims(this.#ownership.model), ({ step }) => step));
 
   #refersToNewResource(value: Value): boolean {
     return referencesIn(value).some(({ address }) => {

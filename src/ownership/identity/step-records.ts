@@ -1,7 +1,7 @@
 // The log's entries under one step's address. A step may have several: a resource that it no longer means stays owned,
 // as a leftover, until it is pruned.
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { allClaims, type Owned, stackName } from '../../core/log/fold.ts';
+import { claimsOfStep, type Owned, stackName } from '../../core/log/fold.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { onceWeakly } from '../../core/values/value.ts';
@@ -18,7 +18,6 @@ interface Recorder {
 const runOf = ({ lastExecutionId }: Owned) => Number(lastExecutionId);
 const turnOf = ({ memory }: Owned | ProviderFact) => Number(memory?.turn) || 0;
 
-const ownedByStep = onceWeakly(({ model }: Ownership) => Map.groupBy(allClaims(model), ({ step }) => step));
 const endedByStep = onceWeakly(({ model }: Ownership) =>
   Map.groupBy([...model.tombstones.values()], ({ step }) => step),
 );
@@ -29,7 +28,7 @@ export function lastRecordOf(item: Recorder, ownership: Ownership): Owned | unde
 }
 
 function ownedOf(item: Recorder, ownership: Ownership): readonly Owned[] {
-  const ofAddress = ownedByStep(ownership).get(localAddress(item.step)) ?? [];
+  const ofAddress = claimsOfStep(ownership.model, localAddress(item.step));
   return ofAddress.filter((one) => isRecordOf(item, one, one.resourceType)).sort((a, b) => runOf(a) - runOf(b));
 }
 

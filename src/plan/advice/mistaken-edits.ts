@@ -4,12 +4,10 @@
 // step still has 100, and dev's disk has grown by hand, then only dev needs the live value.
 
 import type { PlainEdit } from '../../core/command-hints.ts';
-import { allClaims, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import { claimsOfStep, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { memberAt } from '../../core/value-paths.ts';
-import { displayObject, type Json, onceWeakly } from '../../core/values/value.ts';
-
-const claimsByStep = onceWeakly((model: OwnershipModel) => Map.groupBy(allClaims(model), ({ step }) => step));
+import { displayObject, type Json } from '../../core/values/value.ts';
 
 /** True if the step's present value is an edit that none of the `otherStacks` has applied. */
 export function undoesEdit(
@@ -21,7 +19,7 @@ export function undoesEdit(
   if (place !== 'input' || value === null) return false;
   const keys = [...parents, key];
   const present = memberAt(displayObject(step.input), keys);
-  const claims = claimsByStep(model).get(localAddress(step)) ?? [];
+  const claims = claimsOfStep(model, localAddress(step));
   const own = claims.filter((claim) => claim.stack === stack);
   const others = claims.filter((claim) => otherStacks.includes(claim.stack));
   // The log has a name in full, and a template may put the stack's name into it.

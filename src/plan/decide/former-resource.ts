@@ -2,18 +2,16 @@
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { allClaims, type Owned } from '../../core/log/fold.ts';
+import { claimsOfStep, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, onceWeakly } from '../../core/values/value.ts';
-import { isRenamable, type Ownership } from '../../ownership/identity/resource-index.ts';
+import { isRenamable } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { storesData } from '../dangers/lost-data.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';
 import { fullStepName } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
-
-const claimsByStep = onceWeakly(({ model }: Ownership) => Map.groupBy(allClaims(model), ({ step }) => step));
 
 const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
   Map.groupBy([...declared.values()], ({ declaration }) => declaration.urn),
@@ -39,7 +37,7 @@ export function formerResourceNote({ former, urn }: PlannedStep): readonly Diagn
 function formerOf({ ownership, prepared, marks }: PlanContext, run: StepRun): Owned | null {
   const { item, stack } = run;
   const timeOf = ({ urn }: Owned) => marks?.get(urn)?.decidedAt ?? 0;
-  const [last] = (claimsByStep(ownership).get(localAddress(item.step)) ?? [])
+  const [last] = claimsOfStep(ownership.model, localAddress(item.step))
     .filter((claim) => claim.stack === stack && claim.playbook === item.playbook)
     .sort((a, b) => timeOf(b) - timeOf(a));
   if (last === undefined || !meansAnother(run, last)) return null;

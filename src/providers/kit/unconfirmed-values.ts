@@ -1,7 +1,7 @@
 // If an update got no response or its operation failed, a value that no read shows may be the old one or the new one. A
 // step that goes back to the old one equals its fact, and must still send it.
 
-import { distinctBy } from '../../core/distinct.ts';
+import { distinctJson } from '../../core/distinct.ts';
 import { differingPlaces, type Keys, memberAt, withValue } from '../../core/value-paths.ts';
 import { namedMark } from '../../core/values/redaction-marks.ts';
 import { displayObject, isJsonObject, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
@@ -15,7 +15,7 @@ export function unconfirmedPlaces({ recorded, interrupted, history }: Logged, is
   const mayHaveArrived = fact?.resource_id !== undefined && isJsonObject(recorded);
   const sent = mayHaveArrived ? differingPlaces(recorded, fact.desired) : [];
   const places = [...(history?.memory?.unconfirmed ?? []).map(({ keys }) => keys), ...sent].filter(isUnread);
-  return distinctBy(places, (keys) => JSON.stringify(keys));
+  return distinctJson(places);
 }
 
 /**

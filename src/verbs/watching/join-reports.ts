@@ -1,6 +1,6 @@
 // `drift` and `orphans` check each stack of `--all` and `--stacks` by itself, and then join the reports.
 
-import { distinctBy } from '../../core/distinct.ts';
+import { distinctBy, distinctJson } from '../../core/distinct.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
 import { type Gap, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
@@ -34,7 +34,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
           ({ urn }) => urn,
         )
       : undefined,
-    diagnostics: distinct(all.flatMap(({ diagnostics }) => diagnostics)),
+    diagnostics: distinctJson(all.flatMap(({ diagnostics }) => diagnostics)),
   };
 }
 
@@ -50,11 +50,11 @@ export function joinOrphans(
     stack: null,
     stacks,
     orphans: all.flatMap(({ orphans }) => orphans),
-    conflicts: distinct(all.flatMap(({ conflicts }) => conflicts)),
-    aliases: distinct(all.flatMap(({ aliases }) => aliases)),
+    conflicts: distinctJson(all.flatMap(({ conflicts }) => conflicts)),
+    aliases: distinctJson(all.flatMap(({ aliases }) => aliases)),
     sighted: all.flatMap(({ sighted = [] }) => sighted),
     gaps: joinGaps(all),
-    diagnostics: distinct(all.flatMap(({ diagnostics }) => diagnostics)),
+    diagnostics: distinctJson(all.flatMap(({ diagnostics }) => diagnostics)),
   };
 }
 
@@ -101,11 +101,7 @@ export function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
       for (const entry of fresh) listed.add(entry);
       return fresh;
     });
-    const ofPipeline = distinct(lists.flatMap((list) => list.ofPipeline ?? []));
+    const ofPipeline = distinctJson(lists.flatMap((list) => list.ofPipeline ?? []));
     return { why, what, ...(ofPipeline.length > 0 && { ofPipeline }) };
   });
-}
-
-function distinct<T>(items: readonly T[]): readonly T[] {
-  return distinctBy(items, (item) => JSON.stringify(item));
 }

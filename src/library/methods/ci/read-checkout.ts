@@ -1,6 +1,6 @@
 // Loads each stack of one checkout offline, and keeps what it has read.
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { type Diagnostic, diagnosticsOf, failure, nullIfExpected, throwErrors } from '../../../core/diagnostics.ts';
 import type { StackDifference } from '../../../core/documents/stack-selection.ts';
@@ -29,7 +29,7 @@ import { orderOfStacks, pipelineStacks, stacksNeeding } from '../../../playbook/
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
 import { isInPackage, isInside } from '../../../playbook/files/globs.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
-import { readBytes } from '../../../playbook/files/read-bytes.ts';
+import { isFolder, readBytes } from '../../../playbook/files/read-bytes.ts';
 import { type ReadRecorder, readRecorder } from '../../../playbook/files/read-recorder.ts';
 import { literalValue } from '../../../playbook/yaml/parse-with-schema.ts';
 import { readStackSource } from '../../playbooks/load-one-stack.ts';
@@ -98,14 +98,6 @@ export function otherCheckout(jobFolder: string, configPath: string, flag: strin
   if (realPathOf(join(folder, configPath)) === realPathOf(join(jobFolder, configPath)))
     throw failure('USAGE', `${flag} ${given} is the job's own folder.`, hint);
   return folder;
-}
-
-function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
 }
 
 /** The call as it would be in that checkout. `--rules-from` still means the job's file. */

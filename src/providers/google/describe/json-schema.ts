@@ -2,7 +2,7 @@
 
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
-import { distinctBy } from '../../../core/distinct.ts';
+import { distinctJson } from '../../../core/distinct.ts';
 import { upperFirst } from '../../../core/text/characters.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import {
@@ -116,7 +116,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
   const schemaOf = (key: string): JsonSchema => {
     const owners = resources.filter(({ writableKeys }) => writableKeys.includes(key));
     const schemas = owners.map((resource) => types.member(resource.at(key)));
-    const distinct = distinctBy(schemas, (schema) => JSON.stringify(schema));
+    const distinct = distinctJson(schemas);
     const schema = distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
     return owners[0] === undefined ? schema : types.explained(schema, owners[0], key);
   };

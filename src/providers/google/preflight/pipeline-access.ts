@@ -1,6 +1,6 @@
 // Decides which of the steps' needs a pipeline is granted, and where. docs/guides/pipeline-roles.md has the rules.
 
-import { distinctBy } from '../../../core/distinct.ts';
+import { distinctJson } from '../../../core/distinct.ts';
 import {
   type AccessStep,
   type DeriveAccess,
@@ -45,16 +45,15 @@ import { preflightRulesOf } from './service-rules.ts';
 
 const isBilling = (place: string) => place.startsWith('billingAccounts/');
 const collectionOf = (permission: string) => permission.replace(/\.\w+$/, '');
-const distinct = <T>(all: readonly T[]) => distinctBy(all, (one) => JSON.stringify(one));
 
 export const deriveAccess: DeriveAccess = (given, bootstrap) => {
   const all = given.flatMap(({ steps }) => steps.filter(hasKnownNeeds));
   const environments = given.map((one) => ({ ...one, needs: lifetimeNeeds(one.steps.filter(hasKnownNeeds), all) }));
   const pipeline = new Pipeline(environments, bootstrap);
   for (const environment of environments) new EnvironmentAccess(environment, pipeline).derive();
-  const proposals = distinct(pipeline.proposals).map((grant) => ({ ...grant, mark: markOf(grant.role) }));
+  const proposals = distinctJson(pipeline.proposals).map((grant) => ({ ...grant, mark: markOf(grant.role) }));
   const warnings = [...sharedProjects(environments, pipeline), ...pipeline.warnings()];
-  return { entries: distinct(pipeline.entries), proposals, warnings };
+  return { entries: distinctJson(pipeline.entries), proposals, warnings };
 };
 
 const powerfulRoles = lazily(() =>
