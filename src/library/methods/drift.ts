@@ -20,7 +20,7 @@ import { fileReadersOf } from '../playbooks/file-readers.ts';
 import { publishedNeeds } from '../playbooks/needed-outputs.ts';
 import { openSource } from '../playbooks/open.ts';
 import type { Call } from '../run/call.ts';
-import { authorityAt } from '../run/log-target.ts';
+import { authorityAt, loggedResources } from '../run/log-target.ts';
 import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { listedStacksPort, listingsPort, otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
@@ -120,9 +120,8 @@ async function checkSilently(given: Call, selection: Partial<Call['flags']>): Pr
 /** The result's `stacks` are those whose playbooks were read. */
 async function checkStacks(given: Call) {
   const isOfStacks = hasSeveralStacks(given.flags);
-  const catalogues = await given.catalogues.loadAll();
   const { call, loaded, each, unloaded, lenders } = await openToCheck(given);
-  const { flags, listener, known } = call;
+  const { catalogues, flags, listener, known } = call;
   const signsIn = loaded ?? [...lenders.values()].flat()[0] ?? null;
   const workspace = signsIn ?? (await openWorkspace(call));
   const authorityFor = (stack: string | null, own: LoadedPlaybook | null) => {
@@ -131,6 +130,7 @@ async function checkStacks(given: Call) {
   };
   const { target, state, checks, written } = await withLogs(call, workspace, async ({ log, parts }) => {
     const authority = await authorityAt(call, workspace, signsIn, log);
+    await catalogues.loadFor(loggedResources(authority.state));
     const checks = [...each].map(async ([stack, own]) => ({
       ...otherPlaybooksPort(call, own),
       ...listingsPort(own),

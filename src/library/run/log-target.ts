@@ -56,6 +56,11 @@ export async function authorityAt(
   return { ...authority, state };
 }
 
+/** The owned resources, and those that an interrupted run may have created. */
+export function loggedResources({ model, openIntents }: LogState): readonly { readonly provider: string }[] {
+  return [...model.owned.values(), ...openIntents.map(({ intent }) => intent.provider_fact)];
+}
+
 /** Names the log's other targets, with the flag that selects each. */
 function noteOtherTargets({ listener }: Call, { targets }: LogState, target: string): void {
   const others = targets.filter((other) => other !== target);

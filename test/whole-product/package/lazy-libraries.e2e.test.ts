@@ -81,12 +81,14 @@ test('a run without policies loads no CEL', async () => {
   expect(await chunksWith('--policy', 'infra/baseline')).toContain('policy');
 });
 
-test('a plan that prunes loads no kinds of a cloud that neither its playbook nor the log has', async () => {
+test.each([
+  ['plan p.yaml --offline --prune --stack web', 0],
+  ['drift p.yaml --emulator --stack web', 2],
+])('%s loads no kinds of a cloud that neither its playbook nor the log has', async (line, exit) => {
   const cwd = temporaryFolder();
   const step = '  - { step: news, action: google.pubsub.topics.ensure, input: { project: acme-web, name: news } }\n';
   writeFileSync(join(cwd, 'p.yaml'), `apiVersion: infra/v1\nmetadata: { name: p }\nworkflow:\n${step}`);
   writeFileSync(join(cwd, 'list.cjs'), LIST_FILES);
-  const argv = ['plan', 'p.yaml', '--offline', '--prune', '--stack', 'web'];
-  expect((await infra(argv, { cwd, env: { NODE_OPTIONS: '-r ./list.cjs' } })).code).toBe(0);
+  expect((await infra(line.split(' '), { cwd, env: { NODE_OPTIONS: '-r ./list.cjs' } })).code).toBe(exit);
   expect(readFileSync(join(cwd, 'loaded'), 'utf8')).not.toMatch(/\bcatalogue\.cjs/);
 });
