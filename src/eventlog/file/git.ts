@@ -3,7 +3,8 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
-import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { isInsideUntrusted } from '../../core/file-paths.ts';
 import { executablesAmong, placesOnPath } from './executables.ts';
 
 export const GIT_TIMEOUT_MS = 10_000;
@@ -61,6 +62,6 @@ export function repositoryOf(start: string): string | null {
 async function findGit(repository: string): Promise<string | null> {
   const root = await realpath(repository);
   const places = placesOnPath('git', process.env['PATH']).filter(isAbsolute);
-  for await (const { real } of executablesAmong(places)) if (!real.startsWith(`${root}${sep}`)) return real;
+  for await (const { real } of executablesAmong(places)) if (!isInsideUntrusted(real, root)) return real;
   return null;
 }

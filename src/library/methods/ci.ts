@@ -6,9 +6,9 @@ import type {
   StackDifference,
   StackSelection,
 } from '../../core/documents/stack-selection.ts';
+import { isInside } from '../../core/file-paths.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
-import { isInside } from '../../playbook/files/globs.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import { inStack } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';

@@ -2,6 +2,7 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import type { PlannedWork, Work } from '../../core/documents/approval.ts';
+import { isInPackage } from '../../core/file-paths.ts';
 import { secretsWrittenIn } from '../../core/secrets/secret-forms.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -9,7 +10,6 @@ import { once, sha256Hex } from '../../core/values/value.ts';
 import { repositoryOf, trackedIn } from '../../eventlog/file/git.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { filesOnDisk } from '../../playbook/files/files-on-disk.ts';
-import { isInPackage } from '../../playbook/files/globs.ts';
 import { readTextFile } from '../../playbook/files/playbook-files.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';

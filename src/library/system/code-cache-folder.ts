@@ -1,8 +1,8 @@
 // A cache of compiled code is code: whoever can write it can act with the user's credentials.
 import { accessSync, constants, existsSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { isInside } from '../../core/file-paths.ts';
 import { repositoryOf } from '../../eventlog/file/git.ts';
-import { isInside } from '../../playbook/files/globs.ts';
 import { cacheFolder, isInCi, type System } from './system.ts';
 
 const OTHERS_WRITE = 0o022;

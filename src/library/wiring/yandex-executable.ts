@@ -1,9 +1,9 @@
 // Finds `yc`, and refuses one that somebody else may have planted.
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
+import { isInsideUntrusted } from '../../core/file-paths.ts';
 import { executablesAmong, placesOnPath } from '../../eventlog/file/executables.ts';
 import { repositoryOf } from '../../eventlog/file/git.ts';
-import { isInside } from '../../playbook/files/globs.ts';
 import { type ResolvedExecutable, unusable } from '../../providers/yandex/yc/executable.ts';
 
 export interface ExecutableRequest {
@@ -49,16 +49,12 @@ async function insideUntrusted(request: ExecutableRequest, found: string, real: 
     const own = await realpath(folder).catch(() => folder);
     const repository = repositoryOf(own);
     for (const path of [found, real]) {
-      if (isInsideFolder(path, own) || isInsideFolder(path, folder)) return `it is inside ${folder}`;
-      if (repository !== null && isInsideFolder(path, repository)) return `it is inside the repository ${repository}`;
+      if (isInsideUntrusted(path, own) || isInsideUntrusted(path, folder)) return `it is inside ${folder}`;
+      if (repository !== null && isInsideUntrusted(path, repository))
+        return `it is inside the repository ${repository}`;
     }
   }
   return null;
-}
-
-/** The root folder never counts: it would contain every path. */
-function isInsideFolder(path: string, folder: string): boolean {
-  return folder !== dirname(folder) && isInside(path, folder);
 }
 
 /** Says why any user could have planted or replaced the file, or null. */

@@ -1,7 +1,7 @@
 import { join, relative, resolve } from 'node:path';
+import { isInside } from '../../core/file-paths.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
-import { isInside } from '../../playbook/files/globs.ts';
 import type { Configuration, ConfigurationRequest } from './configuration.ts';
 
 /** The folders of `--allow-path`, and those of `allow_paths` in the infra.yaml whose rules hold. */

@@ -3,8 +3,8 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { isInside } from '../../core/file-paths.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
-import { isInside } from './globs.ts';
 import { readRecorder } from './read-recorder.ts';
 
 /** Whose folder paths must stay in. */

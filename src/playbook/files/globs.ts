@@ -1,5 +1,5 @@
 import { type Dirent, lstatSync, readdirSync, realpathSync, type Stats } from 'node:fs';
-import { basename, isAbsolute, join, relative, sep } from 'node:path';
+import { basename, join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { after, matchesFile, mayMatchInside, naming, type Patterns, segmentsOf } from './path-patterns.ts';
 import { readRecorder } from './read-recorder.ts';
@@ -89,13 +89,4 @@ function entriesOf(folder: string, walk: Pick<Walk, 'followLink'>): readonly Dir
     // Leaving data files out would leave their resources undeclared.
     throw failure('FILE_UNREADABLE', `${folder} can't be listed (${code}).`);
   }
-}
-
-export function isInside(path: string, folder: string): boolean {
-  const way = relative(folder, path);
-  return way !== '' && way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
-}
-
-export function isInPackage(path: string): boolean {
-  return path.split(sep).includes('node_modules');
 }

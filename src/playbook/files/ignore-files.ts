@@ -1,9 +1,9 @@
 // Reads files such as .gitignore for a fileset. See "Libraries" in docs/decisions/README.md.
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { isInside } from '../../core/file-paths.ts';
 import { searchableText } from '../../core/text/text-encoding.ts';
 import { realPathOf } from './allowed-paths.ts';
-import { isInside } from './globs.ts';
 import { readTextFile } from './playbook-files.ts';
 import { readBytes } from './read-bytes.ts';
 import { exists } from './read-recorder.ts';

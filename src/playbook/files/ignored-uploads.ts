@@ -2,10 +2,10 @@
 
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { nullIfExpected } from '../../core/diagnostics.ts';
+import { isInside } from '../../core/file-paths.ts';
 import type { IgnoredFile } from '../../core/steps/local-files.ts';
 import type { FilesetSpec } from '../syntax/value-types.ts';
 import { realPathOf } from './allowed-paths.ts';
-import { isInside } from './globs.ts';
 import { type FilesetFolder, type Ignores, readGitRules, readIgnoreFile } from './ignore-files.ts';
 import { after, including, matchesFile, segmentsOf } from './path-patterns.ts';
 import { exists, readRecorder } from './read-recorder.ts';

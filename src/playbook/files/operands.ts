@@ -1,7 +1,7 @@
 // The words of a command line that give a plan its source. A stored plan and a printed command have only these.
 import { resolve } from 'node:path';
+import { isInside } from '../../core/file-paths.ts';
 import { realPathOf } from './allowed-paths.ts';
-import { isInside } from './globs.ts';
 import { isObjectPath, type PlaybookFile } from './playbook-files.ts';
 import { SHELL_PIPE } from './read-bytes.ts';
 

@@ -2,10 +2,10 @@
 
 import { dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { isInside } from '../../core/file-paths.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { confinement, realPathOf } from '../files/allowed-paths.ts';
-import { isInside } from '../files/globs.ts';
 import { type ModuleFile, readNonEmptyFile } from '../files/playbook-files.ts';
 import { exists, readRecorder } from '../files/read-recorder.ts';
 import { shippedNames, shippedText } from './shipped-modules.ts';

@@ -1,6 +1,7 @@
 // Loads an apply job's command line in one checkout, offline, so that its steps can be compared with another's.
 import { isAbsolute, relative, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, diagnosticsOf, isError } from '../../../core/diagnostics.ts';
+import { isInside } from '../../../core/file-paths.ts';
 import { stackName } from '../../../core/log/fold.ts';
 import type { StackRow } from '../../../core/log/stack-rows.ts';
 import { withoutKeys } from '../../../core/steps/address.ts';
@@ -14,7 +15,6 @@ import type { PlanRun } from '../../../plan/plan-run.ts';
 import type { PreparedStep } from '../../../plan/prepare/link-steps.ts';
 import { stepsOfOutput } from '../../../plan/published-outputs.ts';
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
-import { isInside } from '../../../playbook/files/globs.ts';
 import { readRecorder } from '../../../playbook/files/read-recorder.ts';
 import { SILENT_LISTENER } from '../../caller.ts';
 import { readStackSource } from '../../playbooks/load-one-stack.ts';

@@ -1,9 +1,9 @@
 // Tells whether a stack's load would find the same in another checkout, so that it need not be repeated there.
 import { lstatSync, readdirSync, readFileSync, type Stats } from 'node:fs';
 import { join, relative } from 'node:path';
+import { isInside } from '../../../core/file-paths.ts';
 import { once } from '../../../core/values/value.ts';
 import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
-import { isInside } from '../../../playbook/files/globs.ts';
 
 /** All that one load has asked of the file system, as absolute paths. */
 export interface Lookups {
