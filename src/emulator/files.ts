@@ -1,12 +1,18 @@
-import { linkSync, readFileSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, linkSync, readFileSync, renameSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
 
 const TIMEOUT_MS = 30_000;
 
-/** Replaces a file by renaming, so that it can be read at any time. */
-export function replaceFile(path: string, content: string | Buffer): void {
-  const temporary = `${path}.${process.pid}.tmp`;
-  writeNew(temporary, content);
-  renameSync(temporary, path);
+/** Replaces a file by renaming, so that it can be read or run at any time. A failure leaves no draft. */
+export function replaceFile(path: string, content: string | Buffer, mode?: number): void {
+  const draft = `${path}.${process.pid}.tmp`;
+  try {
+    writeNew(draft, content);
+    if (mode !== undefined) chmodSync(draft, mode);
+    renameSync(draft, path);
+  } catch (error) {
+    rmSync(draft, { force: true });
+    throw error;
+  }
 }
 
 /** Runs the function under a lock between processes. The lock of a dead process is broken. */

@@ -1,5 +1,6 @@
-import { chmod, mkdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { replaceFile } from '../files.ts';
 import type { FakeYcSeed } from './options.ts';
 import { applySeed } from './world/state.ts';
 import { createOrTransact } from './world/store.ts';
@@ -19,11 +20,7 @@ export async function installFakeYc({ folder, stateFile, program, seed }: FakeYc
   const path = join(resolve(folder), 'yc');
   await mkdir(folder, { recursive: true, mode: 0o700 });
   createOrTransact(resolve(stateFile), (state) => applySeed(state, seed ?? {}));
-  // Renamed into place, because a program that runs can't be written to.
-  const temporary = `${path}.${process.pid}.tmp`;
-  await writeFile(temporary, script(resolve(program), resolve(stateFile)), { mode: 0o700 });
-  await chmod(temporary, 0o700);
-  await rename(temporary, path);
+  replaceFile(path, script(resolve(program), resolve(stateFile)), 0o700);
   return path;
 }
 

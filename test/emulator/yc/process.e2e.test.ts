@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -196,4 +196,14 @@ test('Its output is the same in-process and as a child process', async () => {
     const { stdout, stderr, exitCode } = await run(argv);
     expect(await here(argv)).toMatchObject({ stdout, stderr, exitCode });
   }
+});
+
+test('An installation that fails leaves no draft', async () => {
+  const { folder, control } = await fakeYc();
+  const bin = join(folder, 'taken');
+  await mkdir(join(bin, 'yc'), { recursive: true });
+  await expect(installFakeYc({ folder: bin, stateFile: control.stateFile, program: 'yc.cjs' })).rejects.toThrow(
+    'EISDIR',
+  );
+  expect(await readdir(bin)).toEqual(['yc']);
 });
