@@ -110,6 +110,13 @@ describe('the cache beside the code', () => {
     }
   });
 
+  it('is not written for a mistyped command', async () => {
+    const { dist, home, cwd } = await install();
+    const options = { cwd, env: environment(home, {}), extendEnv: false, reject: false };
+    expect((await execa(process.execPath, [join(dist, 'entry.cjs'), 'plna'], options)).exitCode).toBe(3);
+    expect(readdirSync(dist)).not.toContain('cache');
+  });
+
   it('is whole again after several processes have written it at once', async () => {
     const { validate } = await install();
     await Promise.all([validate(), validate(), validate()]);
