@@ -88,7 +88,8 @@ export async function readNonEmptyFile(path: string, shownAs: string): ReturnTyp
 export async function readTextFile(path: string, shownAs = path): Promise<{ bytes: Buffer; text: string }> {
   const bytes = await readBytes(path, shownAs);
   const text = decodeText(bytes);
-  if (text === null) throw failure('FILE_UNREADABLE', `${shownAs} ${NOT_TEXT}.`, 'save it as UTF-8');
+  if (text === null)
+    throw failure('FILE_UNREADABLE', `${shownAs} ${NOT_TEXT}.`, 'save it as UTF-8, without zero bytes');
   return { bytes, text };
 }
 
