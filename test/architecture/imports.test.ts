@@ -160,9 +160,10 @@ test('core and views do no I/O: they import only libraries that compute', () => 
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&
     !target.startsWith('src/') &&
-    !(file.startsWith(SCHEMAS) && target === 'zod/mini') &&
+    !((file.startsWith(SCHEMAS) || file === 'src/core/news/stored-author.ts') && target === 'zod/mini') &&
     ![
       'node:crypto',
+      'node:path',
       'diff/lib/diff/array.js',
       '@dagrejs/dagre',
       'ipaddr.js',

@@ -5,7 +5,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
 import { systemCode } from '../../eventlog/problems.ts';
-import { fileInfo, isFolder, limitedBytes, MAX_BYTES, readBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
+import { fileInfo, limitedBytes, MAX_BYTES, readBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
+import { isFolder } from '../../playbook/files/unrecorded-path.ts';
 import type { System } from '../system/system.ts';
 
 /** A file that should hold a state. */

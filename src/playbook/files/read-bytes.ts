@@ -1,7 +1,6 @@
 import { closeSync, createReadStream, openSync, readFileSync, readSync, type Stats, statSync } from 'node:fs';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
-import { orNull } from '../../core/values/value.ts';
 import { readRecorder } from './read-recorder.ts';
 
 export const MAX_BYTES = 64 * 1024 * 1024;
@@ -52,10 +51,6 @@ function readInto(room: Buffer, path: string): Buffer | null {
   } finally {
     closeSync(descriptor);
   }
-}
-
-export function isFolder(path: string): boolean {
-  return orNull(() => statSync(path))?.isDirectory() === true;
 }
 
 /** Makes the checks of `readBytes` that open nothing. */

@@ -1,4 +1,4 @@
-import { realpathSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { orNull } from '../../core/values/value.ts';
 
 /**
@@ -7,4 +7,8 @@ import { orNull } from '../../core/values/value.ts';
  */
 export function realPath(path: string): string {
   return orNull(() => realpathSync.native(path)) ?? path;
+}
+
+export function isFolder(path: string): boolean {
+  return orNull(() => statSync(path))?.isDirectory() === true;
 }
