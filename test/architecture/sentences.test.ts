@@ -13,8 +13,6 @@ const WITH_PLAIN_URNS = ['core/news/nightly-report.ts', 'verbs/import/terraform.
 const ON_PURPOSE = [
   'src/library/hints/next-command.ts: warned is no string',
   'src/library/hints/next-command.ts: completed is no string',
-  'src/library/playbooks/load-joined-stacks.ts: one is no string',
-  'src/library/playbooks/load-playbook.ts: found is no string',
   'src/providers/kit/build-change.ts: a sentence is no key: Map.groupBy(keys, (key) => hindrances?.[key] ?? IMMUTABLE)',
   'src/views/human/step-groups.ts: [container, fields, step.stack, remarks] is no string',
   'src/views/human/step-groups.ts: [fields, step.stack, details, diagnostics, sequel] is no string',
