@@ -1,6 +1,6 @@
 import { append, compareText } from '../graph.ts';
 import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
-import { type Json, jsonEquals, onceWeakly } from '../values/value.ts';
+import { type Json, jsonEquals } from '../values/value.ts';
 import {
   type Authority,
   type Baseline,
@@ -117,13 +117,6 @@ export function claimsOn(owned: Owned | undefined): readonly Owned[] {
 /** Every stack's claim on every owned resource. */
 export function allClaims({ owned }: OwnershipModel): readonly Owned[] {
   return [...owned.values()].flatMap(claimsOn);
-}
-
-const claimsByStep = onceWeakly((model: OwnershipModel) => Map.groupBy(allClaims(model), ({ step }) => step));
-
-/** Every stack's claims under a step's local address. The model must not change after the first call. */
-export function claimsOfStep(model: OwnershipModel, address: string): readonly Owned[] {
-  return claimsByStep(model).get(address) ?? [];
 }
 
 /**

@@ -11,7 +11,7 @@
 //                                                          itself. The read blocks the step, which holds the delete.
 
 import { append } from '../../core/graph.ts';
-import { claimsOfStep, type Owned } from '../../core/log/fold.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
   displayObject,
@@ -39,7 +39,7 @@ import {
   namesOtherMember,
 } from './grants-with-unknowns.ts';
 import { isRenamable, type Ownership, type ResourceKey, soleAccessOf } from './resource-index.ts';
-import { isRecordOf } from './step-records.ts';
+import { claimsOfStep, isRecordOf } from './step-records.ts';
 import { type LinkedStep, StepResources, uniqueNameOf } from './step-resources.ts';
 
 /**
@@ -259,7 +259,7 @@ export class StepMatcher {
     const ownership = this.#ownership;
     const { desired } = item.declaration;
     const late = lateGrantOf(item, desired, (address) => this.#steps.get(address)?.spec.kind === 'ensure');
-    const ofAddress = claimsOfStep(ownership.model, localAddress(item.step));
+    const ofAddress = claimsOfStep(ownership, item.step);
     const applied = ofAddress.filter((one) => one.stack === (item.stack ?? claim.stack) && hasApplied(item, one));
     if (!mayDeclareGrant(late, grant) || meansApplied(ownership, item, desired, applied)) return null;
     // A new resource, such as a log sink, may act as an agent of the cloud that has grants already.

@@ -1,7 +1,7 @@
 // The log's entries under one step's address. A step may have several: a resource that it no longer means stays owned,
 // as a leftover, until it is pruned.
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { claimsOfStep, type Owned, stackName } from '../../core/log/fold.ts';
+import { allClaims, type Owned, stackName } from '../../core/log/fold.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { onceWeakly } from '../../core/values/value.ts';
@@ -18,6 +18,7 @@ interface Recorder {
 const runOf = ({ lastExecutionId }: Owned) => Number(lastExecutionId);
 const turnOf = ({ memory }: Owned | ProviderFact) => Number(memory?.turn) || 0;
 
+const claimsByStep = onceWeakly(({ model }: Ownership) => Map.groupBy(allClaims(model), ({ step }) => step));
 const endedByStep = onceWeakly(({ model }: Ownership) =>
   Map.groupBy([...model.tombstones.values()], ({ step }) => step),
 );
@@ -28,7 +29,7 @@ export function lastRecordOf(item: Recorder, ownership: Ownership): Owned | unde
 }
 
 function ownedOf(item: Recorder, ownership: Ownership): readonly Owned[] {
-  const ofAddress = claimsOfStep(ownership.model, localAddress(item.step));
+  const ofAddress = claimsOfStep(ownership, item.step);
   return ofAddress.filter((one) => isRecordOf(item, one, one.resourceType)).sort((a, b) => runOf(a) - runOf(b));
 }
 
@@ -64,4 +65,9 @@ export function nextTurn(item: Recorder, ownership: Ownership, { urn, resource_i
 export function isRecordOf(item: Recorder, { stack, playbook, step }: Owned | ProviderFact, type: string): boolean {
   const isOfStep = step === localAddress(item.step) && (playbook ?? '') === (item.playbook ?? playbook ?? '');
   return isOfStep && stack === stackName(item.stack) && type === item.spec.resourceType;
+}
+
+/** Every stack's claims under the step's address. */
+export function claimsOfStep(ownership: Ownership, step: Step): readonly Owned[] {
+  return claimsByStep(ownership).get(localAddress(step)) ?? [];
 }

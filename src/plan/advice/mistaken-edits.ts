@@ -4,14 +4,16 @@
 // step still has 100, and dev's disk has grown by hand, then only dev needs the live value.
 
 import type { PlainEdit } from '../../core/command-hints.ts';
-import { claimsOfStep, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
-import { localAddress, type Step } from '../../core/steps/step.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { Step } from '../../core/steps/step.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { displayObject, type Json } from '../../core/values/value.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { claimsOfStep } from '../../ownership/identity/step-records.ts';
 
 /** True if the step's present value is an edit that none of the `otherStacks` has applied. */
 export function undoesEdit(
-  model: OwnershipModel,
+  ownership: Ownership,
   step: Step,
   { under: [place, ...parents] = [], key, value }: PlainEdit,
   { stack, otherStacks }: { readonly stack: string; readonly otherStacks: readonly string[] },
@@ -19,7 +21,7 @@ export function undoesEdit(
   if (place !== 'input' || value === null) return false;
   const keys = [...parents, key];
   const present = memberAt(displayObject(step.input), keys);
-  const claims = claimsOfStep(model, localAddress(step));
+  const claims = claimsOfStep(ownership, step);
   const own = claims.filter((claim) => claim.stack === stack);
   const others = claims.filter((claim) => otherStacks.includes(claim.stack));
   // The log has a name in full, and a template may put the stack's name into it.

@@ -149,7 +149,7 @@ export function placeEdit(
 /** Whether the edit takes back a mistaken one that other stacks have read too. */
 function undoesSharedMistake(context: Advising, { rendered }: EditedStep, edit: PlainEdit, placed: AdvisedEdit) {
   if (rendered === undefined || edit.liftsProtection || placed.otherStacks.length === 0) return false;
-  return undoesEdit(context.ownership.model, rendered, edit, placed) && !isOwnValue(context, placed);
+  return undoesEdit(context.ownership, rendered, edit, placed) && !isOwnValue(context, placed);
 }
 
 /** Drops the form for one stack alone, whose variable would keep the mistaken value for the other stacks. */

@@ -2,10 +2,10 @@
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { claimsOfStep, type Owned } from '../../core/log/fold.ts';
-import { localAddress } from '../../core/steps/step.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import { displayObject, onceWeakly } from '../../core/values/value.ts';
 import { isRenamable } from '../../ownership/identity/resource-index.ts';
+import { claimsOfStep } from '../../ownership/identity/step-records.ts';
 import type { PlanContext } from '../context.ts';
 import { storesData } from '../dangers/lost-data.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';
@@ -37,7 +37,7 @@ export function formerResourceNote({ former, urn }: PlannedStep): readonly Diagn
 function formerOf({ ownership, prepared, marks }: PlanContext, run: StepRun): Owned | null {
   const { item, stack } = run;
   const timeOf = ({ urn }: Owned) => marks?.get(urn)?.decidedAt ?? 0;
-  const [last] = claimsOfStep(ownership.model, localAddress(item.step))
+  const [last] = claimsOfStep(ownership, item.step)
     .filter((claim) => claim.stack === stack && claim.playbook === item.playbook)
     .sort((a, b) => timeOf(b) - timeOf(a));
   if (last === undefined || !meansAnother(run, last)) return null;
