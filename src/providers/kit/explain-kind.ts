@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import * as z from 'zod/mini';
 import { failure } from '../../core/diagnostics.ts';
 import type { ExampleStep, Explanation } from '../../core/documents/reports.ts';
+import type { ResourceTraits } from '../../core/steps/action-spec.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { lastKey } from '../../core/text/last-part.ts';
 import { itemsAt } from '../../core/value-paths.ts';
@@ -69,6 +70,8 @@ function typeOf(input: InputField): string {
   return schema.type === 'object' ? 'map' : String(schema.type ?? 'any');
 }
 
-export function protectionTrait(isProtected: boolean): string {
-  return isProtected ? 'protected by default' : 'not protected by default';
+export function protectionTrait({ protectedByDefault, takesOthersAlong }: Partial<ResourceTraits> = {}): string {
+  if (protectedByDefault) return 'protected by default';
+  if (takesOthersAlong) return 'protected by default if a delete takes a disk along';
+  return 'not protected by default';
 }

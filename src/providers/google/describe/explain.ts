@@ -166,7 +166,7 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
   const facts = {
     actions: names,
     keys: keysOf(main.spec.name),
-    traits: main.spec.kind === 'read' ? [] : [protectionTrait(main.resource?.traits?.protectedByDefault === true)],
+    traits: main.spec.kind === 'read' ? [] : [protectionTrait(main.resource?.traits)],
     ...(notes === undefined ? {} : { notes: [notes] }),
     immutable_fields: immutable,
     limits: limitsOf(collections, main.resource?.coversMethods),
@@ -224,7 +224,7 @@ function explainGeneric(
     names: collections.map(({ pattern }) => showPattern(pattern)),
     short_inputs: shortInputsOf(api),
     keys: keysOf(main, collection),
-    traits: actions.every(({ kind }) => kind === 'read') ? [] : [protectionTrait(traits?.protectedByDefault === true)],
+    traits: actions.every(({ kind }) => kind === 'read') ? [] : [protectionTrait(traits)],
     short_references: completedFields(api.rules.references),
     found_by: isNamedByGoogle
       ? (api.rules.naming.foundBy ??

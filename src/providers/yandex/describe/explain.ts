@@ -52,7 +52,10 @@ function explainKind(definition: KindDefinition): Explanation {
   const notes = NOTES[kindName(definition)];
   const facts = {
     actions: [...ACTIONS.values()].filter((action) => action.definition === definition).map(({ spec }) => spec.name),
-    traits: [protectionTrait(data === 'protected'), ...(isSlow ? ['waits for long operations'] : [])],
+    traits: [
+      protectionTrait({ ...definition.traits, protectedByDefault: data === 'protected' }),
+      ...(isSlow ? ['waits for long operations'] : []),
+    ],
     own_results: [...outputs, ...(definition.isAccount ? ['member'] : [])],
     immutable_fields: fields.filter(isImmutable).flatMap(inputKeysOf),
     ...(notes && { notes }),

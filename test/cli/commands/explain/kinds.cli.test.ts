@@ -113,6 +113,15 @@ it.each([
 });
 
 it.each([
+  ['google.compute.instances', 'protected by default if a delete takes a disk along'],
+  ['yandex.compute.instance', 'protected by default if a delete takes a disk along'],
+  ['google.bigquery.datasets.tables', 'A view or an external table stores no rows, and has no default protection.'],
+])('says when the protection of %s depends on its fields', async (kind, words) => {
+  const { stdout } = await (await openCloudInside()).run(['explain', kind]);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(words);
+});
+
+it.each([
   ['google.iam.bindings', /take no `condition`/],
   ['google.storage.hmacKeys', /resource\.accessId/],
   ['google.iap.iapSettings', /set it to null\. Google's API has no create/],

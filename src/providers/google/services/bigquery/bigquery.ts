@@ -253,6 +253,7 @@ const table = refine('bigquery.datasets.tables', {
     'encryptionConfiguration.kmsKeyName': protects(),
   },
   deletion: { holdsData: true, storesNothing: storesNoRows },
+  extend: () => ({ notes: 'A view or an external table stores no rows, and has no default protection.' }),
   fields: { 'view.useLegacySql': pinned(true), 'defaultRoundingMode **.roundingMode': { inherited: true } },
 });
 
