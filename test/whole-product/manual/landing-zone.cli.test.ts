@@ -117,7 +117,7 @@ it('is built, extended and taken down on the realistic emulator', SLOW, async ()
   const section = (heading: string) => follow(cloud, heading, ['--emulator']);
   cloud.useFixture(NAME);
 
-  await section('Build it');
+  await section('A landing zone');
   await expectCleanPlans(cloud);
   for (const env of ['dev', 'prod']) expect(placeOf(cloud, `acme-shop-${env}`, env)).toEqual(INSIDE);
   expect(placeOf(cloud, 'acme-shop-dev', 'prod')).toMatchObject(OUTSIDE);

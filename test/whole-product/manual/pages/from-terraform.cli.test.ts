@@ -6,10 +6,12 @@ import { ROOT } from '../../../support/program/cli-process.ts';
 import { expectToWorkAsTyped, followPage, type Reader } from '../support/reader.ts';
 
 const STATE = 'fixtures/terraform/state.json';
-const inClone = (reader: Reader) => reader.write(STATE, readFileSync(join(ROOT, STATE), 'utf8'));
+const stateAt = (name: string) => (reader: Reader) => reader.write(name, readFileSync(join(ROOT, STATE), 'utf8'));
+const inClone = stateAt(STATE);
 
 followPage('docs/guides/from-terraform.md', {
   'Coming from Terraform': inClone,
+  'Move a whole state': stateAt('prod.tfstate'),
   Secrets: async (reader) => {
     inClone(reader);
     await reader.type(`infra import --from-terraform ${STATE} --stack demo --out demo.yaml`);

@@ -7,6 +7,7 @@ import { expectShown } from '../support/shown.ts';
 vi.setConfig({ testTimeout: 240_000 });
 
 const TOP = 'Many teams in one repository';
+const WORKFLOW = '.github/workflows/infra.yml';
 const playbook = (team: string) => `apiVersion: infra/v1
 metadata: { name: ${team} }
 defaults:
@@ -33,6 +34,14 @@ followPage('docs/guides/many-teams.md', {
     const pipeline = await openPipeline(reader, ['cart/main.yaml', 'pay/main.yaml']);
     first = { pipeline, merged: await pipeline.merge(release('v2')) };
     expectShown(first.merged.lastComment(), reader.take());
+  },
+  'Set it up': async (reader) => {
+    withoutTerminal(reader);
+    await reader.type('infra init --ci github --project acme-ci --repository-id 4711');
+    for (const line of ['git init', 'git add .', 'git commit -m pipeline']) await reader.type(line);
+    expect(reader.read(WORKFLOW)).not.toContain('--changed-from');
+    await reader.rest();
+    expect(reader.read(WORKFLOW)).toContain('--changed-from');
   },
   'From day to day': async (reader) => {
     await reader.after(TOP);

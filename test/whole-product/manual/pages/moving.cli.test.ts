@@ -18,6 +18,23 @@ workflow:
     input: { name: web, size_gib: 20, image_family: ubuntu-2404-lts }
 `;
 
+const MACHINE = `- step: network
+  action: google.compute.networks.ensure
+  input: { name: default, autoCreateSubnetworks: true }
+- step: web
+  action: google.compute.instances.ensure
+  input:
+    disks:
+      - initializeParams:
+          sourceImage: projects/debian-cloud/global/images/family/debian-12
+        boot: true
+        autoDelete: true
+    name: web
+    machineType: e2-small
+    networkInterfaces: [{ network: default }]
+  zone: europe-west1-b
+`;
+
 function listStacks(reader: Reader, stacks: Readonly<Record<string, string>>) {
   const lines = Object.entries(stacks).map(([name, file]) => `  ${name}: { playbooks: [${file}] }\n`);
   reader.write('infra.yaml', `stacks:\n${lines.join('')}`);
@@ -45,6 +62,11 @@ followPage('docs/guides/moving.md', {
   'Rename a resource': async (reader) => {
     await reader.apply(topic('orders'));
     reader.edit('name: orders', 'name: purchases');
+  },
+  'Give a machine a new image, zone or subnet': async (reader) => {
+    await reader.apply(MACHINE);
+    await reader.rest();
+    expect(reader.printed).toContain('1 replaced');
   },
   'Stop managing a resource, and keep it': async (reader) => {
     await reader.apply(topics('orders', 'invoices'));

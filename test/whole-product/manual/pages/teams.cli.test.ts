@@ -26,6 +26,15 @@ followPage('docs/guides/teams.md', {
     await reader.rest();
     expect(reader.printed).toContain('1 created');
   },
+  'Pin one version of `infra`': async (reader) => {
+    await reader.next();
+    reader.add(topic('orders'));
+    // The tests run the source, whose version is not that of any release.
+    expect(await reader.type('infra plan shop.yaml # exit 3')).toContain('OTHER_RELEASE');
+    const version = (await reader.type('infra --version')).trim();
+    reader.write('infra.yaml', reader.read('infra.yaml').replace(/\d+\.\d+\.\d+/, version));
+    await reader.apply();
+  },
   Locks: async (reader) => {
     const { cloud, clock } = await openShop(reader);
     reader.write('infra.yaml', 'eventlog: gs://acme-infra-log/prod\n');

@@ -27,6 +27,13 @@ followPage('docs/reference/workloads.md', {
     await applied(reader);
   },
   Replicas: asItStands,
+  'Delete a database or a user': async (reader) => {
+    await reader.after('Cloud SQL');
+    for (const step of ['orders', 'runner']) reader.removeStep(step);
+    expect(await reader.plan()).toContain('orders: held (protected)');
+    await reader.rest();
+    expect(reader.printed).toContain('Result: 2 deleted');
+  },
   BigQuery: applied,
   'Cloud Run': async (reader) => {
     await applied(reader);
