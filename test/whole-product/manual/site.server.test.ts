@@ -116,7 +116,7 @@ it.each([
   ['rename a step', 'guides/moving'],
   ['rotate a service account key', 'reference/secrets'],
   ['delete bucket', 'reference/deletion.html#delete-a-bucket'],
-  ['firewall opened by hand', 'guides/drift.html#find-a-change-made-by-hand'],
+  ['firewall opened by hand', 'guides/drift.html#drift-find-a-change-made-by-hand'],
   ['only these members have role', 'reference/grants'],
   ['google_storage_bucket_object', 'kinds/google.storage.buckets.objects'],
   ['give a group read access to a bucket', 'playbook.html#give-a-group-access'],

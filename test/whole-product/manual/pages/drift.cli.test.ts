@@ -28,7 +28,7 @@ async function endsInSync(reader: Reader): Promise<void> {
 }
 
 followPage('docs/guides/drift.md', {
-  'Handling drift': relabelled,
+  'Drift: find a change made by hand': relabelled,
   'Undo a change': async (reader) => {
     await relabelled(reader);
     await endsInSync(reader);

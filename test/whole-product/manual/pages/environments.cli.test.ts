@@ -1,11 +1,12 @@
 import { expect } from 'vitest';
 import { followPage, type Reader } from '../support/reader.ts';
 
-const afterTop = (reader: Reader) => reader.after('Environments');
+const afterTop = (reader: Reader) => reader.after('Variables for each stack');
 const afterGroups = (reader: Reader) => reader.after('Group stacks into environments');
 
 followPage('docs/guides/environments.md', {
-  Environments: (reader) => {
+  'Variables for each stack': async (reader) => {
+    await reader.after('Environments: dev and prod from one playbook');
     for (const name of ['prod', 'staging', 'preview']) reader.write(`envs/${name}.yaml`, `project: acme-${name}\n`);
   },
   'Give only prod a resource': async (reader) => {

@@ -4,14 +4,14 @@ import { withoutTerminal } from '../support/pipeline.ts';
 import { followPage } from '../support/reader.ts';
 
 followPage('docs/guides/yandex-pipeline.md', {
-  'Pipelines for Yandex Cloud': async (reader) => {
+  'Running from pull requests on Yandex Cloud': async (reader) => {
     withoutTerminal(reader);
     await reader.next();
     // These commands ask GitHub.
     reader.take();
   },
   "The jobs' roles": async (reader) => {
-    await reader.after('Pipelines for Yandex Cloud');
+    await reader.after('Running from pull requests on Yandex Cloud');
     reader.playbook = 'bootstrap.yaml';
     reader.edit('pipeline01', 'folder0001', 'envs/prod.yaml');
     reader.edit('pipeline01', 'folder0002', 'envs/dev.yaml');
