@@ -1,5 +1,5 @@
 // All the ways of deleting follow the same rules, except for the waivers in this table.
-// What ends a resource's own protection is in protection.ts.
+// protection.ts has the rules that end a resource's own protection.
 
 export type Way = 'destroy' | 'prune' | 'clean-up' | 'named orphan' | 'delete step' | 'replacement' | 'rollback';
 
