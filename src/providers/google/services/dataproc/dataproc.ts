@@ -1,6 +1,7 @@
 import { valueAt } from '../../../../core/value-paths.ts';
 import { expiresAfter } from '../../../kit/dangers.ts';
 import { DEFAULT_ACCOUNT, type Mover, pinned, VARIES } from '../../definition/field-facts.ts';
+import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
@@ -23,6 +24,16 @@ const AUTOSCALING: Mover = {
   explains: (_declared, _live, cluster) => Boolean(valueAt(cluster, 'config.autoscalingConfig.policyUri')),
 };
 
+/** Google refuses a mask that names all of `config`. It takes these paths, which its reference and `gcloud` send. */
+const UPDATABLE = within('config', [
+  'autoscalingConfig.policyUri',
+  'secondaryWorkerConfig.numInstances',
+  'securityConfig.identityConfig.userServiceAccountMapping',
+  'workerConfig.numInstances',
+  ...within('lifecycleConfig', ['autoDeleteTime', 'autoDeleteTtl', 'idleDeleteTtl']),
+  ...within('lifecycleConfig', ['autoStopTime', 'autoStopTtl', 'idleStopTtl']),
+]);
+
 export const refinement = refine('dataproc.clusters', {
   dangers: {
     'config.lifecycleConfig.autoDeleteTime': expiresAfter,
@@ -30,7 +41,7 @@ export const refinement = refine('dataproc.clusters', {
     'config.lifecycleConfig.idleDeleteTtl': expiresAfter,
   },
   deletion: { holdsData: true },
-  extend: () => ({ notes: "infra can't update a cluster's `config`, although a plan shows such an edit as a change." }),
+  update: { ownUpdates: UPDATABLE.map((path) => [path]) },
   fields: {
     'config.workerConfig.numInstances config.secondaryWorkerConfig.numInstances': { moved: AUTOSCALING },
     'config.workerConfig.numInstances': pinned(2),
