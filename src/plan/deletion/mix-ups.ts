@@ -40,6 +40,7 @@ interface Holdings {
   readonly playbook: Playbook;
   /** No step declares them any more, whether the plan deletes or holds them. */
   readonly lost: readonly Owned[];
+  /** A resource that the plan leaves to another stack is neither lost nor kept. */
   readonly kept: readonly Owned[];
   /** The resources that the playbook's ensure steps name now. */
   readonly declared: readonly Declared[];
@@ -80,7 +81,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
     const leftovers = leftoversOf(stackRows, stack, playbook.name);
     const counted = resources.filter((one) => !ownership.hasTrait(one, 'isProjectWide') && !leftovers?.has(one.urn));
     const declared = declaredBy(context, playbook, stack, runs);
-    const kept = counted.filter((owned) => !lost.has(owned));
+    const kept = counted.filter((owned) => !lost.has(owned) && !handedOver.has(owned.urn));
     const holdings: Holdings = {
       context,
       stack,

@@ -112,6 +112,17 @@ describe('most steps lose their resources', () => {
     expect((await refusal(cloud)).detail).toContain('the only step with resources (a) loses them all');
   });
 
+  test('a step whose resource stays for another stack counts on neither side', async () => {
+    const { cloud, write } = await openApplied([A, B, C, D]);
+    cloud.writeText('infra.yaml', 'stack: prod\nexclusive: false\n');
+    write([A, B]);
+    await cloud.applied('--stack', 'dev');
+    write([C]);
+    expect(await deletes(cloud)).toEqual(['d']);
+    write([topic('e')]);
+    expect((await refusal(cloud)).detail).toContain('2 of 2 steps lose all their resources (c, d)');
+  });
+
   test('a loop or a module is one step', async () => {
     const { cloud, write } = await openApplied([A]);
     cloud.writeText(
