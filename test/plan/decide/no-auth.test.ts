@@ -86,3 +86,13 @@ test('an apply reports each cause once, with the steps that it stops', async () 
     { code: 'AUTHENTICATION', address: null, detail: expect.stringMatching(/ This affects alpha, beta\.$/) },
   ]);
 });
+
+test('the hint for a removed step without auth does not ask to edit that step', async () => {
+  const house = new House();
+  await house.applied(playbookOf([box('alpha'), box('beta')]));
+  const { plan } = await house.plan(playbookOf([box('beta', {}, NONE)]), { options: { prune: true } });
+  const hints = plan.steps.filter(({ change }) => change === 'blocked').flatMap(({ diagnostics }) => diagnostics);
+  expect(hints).toMatchObject([
+    { hint: expect.stringMatching(/^Its step is gone\. .*defaults, or write a delete step/) },
+  ]);
+});
