@@ -13,7 +13,7 @@ import {
   stepsOf,
   thingsLabelled,
 } from '../oracle/seen.ts';
-import { addressOf, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
+import { addressOf, labelIn, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
 import type { Story } from '../story.ts';
 import type { FaultInjection } from '../world/scheduler.ts';
 import { isAttachedTo, labelOf, nameIn, type Thing } from '../world/things.ts';
@@ -121,7 +121,7 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
     .filter(({ file }) => files.length === 0 || files.includes(file))
     .find(({ resources, deletions }) => [...resources, ...deletions].some(isBlocked));
   const resource = playbook && [...playbook.resources, ...playbook.deletions].find(isBlocked);
-  if (playbook === undefined || resource === undefined) return;
+  if (playbook === undefined || resource === undefined) return followHintOfPrune(block, followed);
   for (const [pattern, remedy] of REMEDIES) {
     const [offer, ...words] = pattern.exec(`${detail} ${hint} ${warning?.hint}`) ?? [];
     const attempt = `${playbook.file} ${address} ${detail} ${offer}`;
@@ -134,6 +134,24 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
   }
   if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED')
     withdrawReplacement({ ...block, playbook, resource, step, words: [], followed });
+}
+
+/** The blocked delete of a removed step has its resource's URN as its address. */
+function followHintOfPrune({ terminal, story, world, stack, error }: Block, followed: Set<string>): void {
+  const attempt = `${error.address} ${error.detail}`;
+  const [, database] = /It owns the database (\w+)/.exec(error.detail) ?? [];
+  const lacksAuth = error.hint?.includes('write a delete step');
+  if (followed.has(attempt) || !(database || lacksAuth)) return;
+  followed.add(attempt);
+  story.tell(`the team follows "${error.hint}" for ${error.address}`);
+  for (const thing of thingsLabelled(world.things(), `postgresql.database ${database}`))
+    world.byHand(`deletes ${labelOf(thing)}`, () => world.things().get(thing.key)?.remove());
+  const labels = terminal.oracle.ledger.labelsOf(error.address ?? null);
+  for (const playbook of lacksAuth ? terminal.playbooksOf(stack) : []) {
+    const removed = playbook.removed.findLast((one) => labels.has(labelIn(one, stack)));
+    if (removed !== undefined) playbook.deletions.push(removed);
+    terminal.save(playbook);
+  }
 }
 
 /** After a refused `replace: true` or `replace_on`, as after a refused `--replace`, the team goes on without it. */

@@ -37,6 +37,13 @@ function commandsIn(hinted: readonly { readonly hint: string | null }[]): string
     .filter((words) => words.join() !== 'forget' && !words.some((word) => word.startsWith('<')));
 }
 
+/** A delete that can't be read is blocked with a warning. */
+function blocksOf({ document }: Command): Diagnostic[] {
+  return diagnosticsOf(document as Plan | null).filter(
+    ({ severity, code }) => severity === 'error' || code === 'BLOCKED',
+  );
+}
+
 function awaitsOutput(command: Command): boolean {
   return errorsOf(command).some(({ code }) => code === 'OUTPUT_NOT_PUBLISHED');
 }
@@ -87,6 +94,7 @@ export async function getOn(team: Team): Promise<void> {
 async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
   const { terminal, stack } = team;
   const obeyed = new Set<string>();
+  const refused: string[] = [];
   const followed = new Set<string>();
   let errors: Diagnostic[] = [];
   let followUps: string[][] = [];
@@ -107,7 +115,7 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
       continue;
     }
     const latest = plan.document?.digest ? await terminal.confirm(plan, team.calm) : plan;
-    errors = [plan, latest].flatMap(errorsOf);
+    errors = [plan, latest].flatMap(blocksOf);
     // An apply that succeeds has settled the requests that the last round's hints were about.
     if (latest.exitCode === 0) followUps = followUps.filter(([verb]) => verb !== 'recover');
     const fresh = [...[plan, latest].flatMap(printedCommands), ...followUps].filter(
@@ -120,6 +128,9 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
       if (awaitsOutput(command)) continue;
       obeyed.add(keyOf(words));
       followUps = printedCommands(command);
+      if (command.exitCode === 5 && words[0] !== 'recover') refused.push(keyOf(words));
+      // An unresolved request may have been the reason for a refusal, so the team tries those commands again.
+      if (command.exitCode === 0 && words[0] === 'recover') for (const key of refused.splice(0)) obeyed.delete(key);
     }
     const before = followed.size;
     const firsts = errors.filter((error) => errors.find(({ address }) => address === error.address) === error);
