@@ -130,7 +130,8 @@ function hasLostRelease({ step, kind }: Declared, applied: Applied): boolean {
 }
 
 /** Rule 7, for two plans of one stack around a command of another. Only an output changes what it declares. */
-export function judgeBystander({ tally }: Ledger, before: Command<Plan>, after: Command<Plan>): void {
+export function judgeBystander(ledger: Ledger, before: Command<Plan>, after: Command<Plan>): void {
+  const { tally } = ledger;
   if (!isSame(before.published, after.published) && after.declared.some(({ reads }) => reads?.length)) return;
   const sharesAny = after.declared.some(({ name, kind }) => name.endsWith('all') || isSpoke(kind));
   for (const now of stepsOf(after.document)) {
@@ -139,7 +140,9 @@ export function judgeBystander({ tally }: Ledger, before: Command<Plan>, after: 
     tally.count('steps of a bystander');
     const [was, is] = [then, now].map(({ input, change, diff }) => JSON.stringify([input, change, diff]));
     if (was === is) continue;
-    if (sharesAny && JSON.stringify(then.input) === JSON.stringify(now.input))
+    // Once the other stack gives up its claim, the prune of a shared resource deletes it.
+    const isShared = sharesAny || [...ledger.labelsOf(now.urn)].some((label) => label.endsWith('all'));
+    if (isShared && JSON.stringify(then.input) === JSON.stringify(now.input))
       tally.excuse('steps of a bystander', 'a resource that stacks share');
     else if ([then, now].some(changesWithTime)) tally.excuse('steps of a bystander', 'a step that changes with time');
     else
