@@ -80,8 +80,11 @@ describe('a hostile playbook', { timeout: 240_000 }, () => {
     expect(found.filter((line) => line.includes('YAML_LIMIT'))).toHaveLength(1);
   });
 
-  it('has 20,000 keys or anchors: read in linear time', async () => {
-    const keys = Array.from({ length: 20_000 }, (_, i) => `  k${i}: &a${i} ${i}\n  l${i}: *a${i}`).join('\n');
+  it.each([
+    ['anchors', (i: number) => `  k${i}: &a${i} ${i}\n  l${i}: *a${i}`],
+    ['unused anchors', (i: number) => `  k${i}: &a${i} ${i}`],
+  ])('has 20,000 keys and %s: read in linear time', async (_, linesOf) => {
+    const keys = Array.from({ length: 20_000 }, (_, i) => linesOf(i)).join('\n');
     const text = `x-many:\n${keys}\n${playbook(projectStep('{ project_id: p }'))}`;
     expect((await within(8000, () => load(text))).playbook).not.toBeNull();
   });

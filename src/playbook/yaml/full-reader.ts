@@ -14,6 +14,7 @@ import {
 } from 'yaml';
 import { isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import type { Decimal } from '../../core/values/decimal.ts';
+import { onceWeakly } from '../../core/values/value.ts';
 import type { Findings } from './diagnostic-collector.ts';
 import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './reader-rules.ts';
 import {
@@ -167,7 +168,7 @@ export class FullReader {
   }
 
   #hasUnusedAnchor({ anchor }: Scalar): boolean {
-    return anchor !== undefined && !this.#origin.includes(`*${anchor}`);
+    return anchor !== undefined && !this.#origin.mayHaveAlias(anchor);
   }
 
   #convertList(nodes: readonly unknown[], place: SourceLocation): TreeNode {
@@ -293,11 +294,17 @@ function hasSecretInKey({ key, value }: Pair, siblings: readonly Pair[]): boolea
 
 /** Whether the key's value is a secret, in a map with these pairs. `data` is the secret of a Secret Manager version. */
 function takesSecret(key: string, pairs: readonly Pair[]): boolean {
-  const scalars = pairs.flatMap((pair) =>
-    isScalar(pair.key) && isScalar(pair.value) ? [[String(pair.key.value), String(pair.value.value)]] : [],
-  );
-  return key === 'data' || isSecretPlace(Object.fromEntries(scalars), [key]);
+  return key === 'data' || isSecretPlace(scalarsOf(pairs), [key]);
 }
+
+const scalarsOf = onceWeakly(
+  (pairs: readonly Pair[]): Record<string, string> =>
+    Object.fromEntries(
+      pairs.flatMap(({ key, value }) =>
+        isScalar(key) && isScalar(value) ? [[String(key.value), String(value.value)]] : [],
+      ),
+    ),
+);
 
 function quoteHint(sign: string): string {
   return `put a string that starts with ${sign} in quotes`;

@@ -8,6 +8,7 @@ export class Origin {
   readonly file: string;
   readonly #text: string;
   readonly #starts: number[] = [0];
+  #aliases: ReadonlySet<string> | undefined;
 
   constructor(file: string, text: string) {
     this.file = file;
@@ -15,8 +16,10 @@ export class Origin {
     for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) this.#starts.push(at + 1);
   }
 
-  includes(part: string): boolean {
-    return this.#text.includes(part);
+  /** Whether the text has `*name` anywhere, even in a string or a comment. */
+  mayHaveAlias(name: string): boolean {
+    this.#aliases ??= new Set(this.#text.match(/\*[^\s,[\]{}*]+/g));
+    return this.#aliases.has(`*${name}`);
   }
 
   position(offset: number): SourcePosition {
