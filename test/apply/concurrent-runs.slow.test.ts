@@ -155,14 +155,15 @@ describe.each([
   test.each([
     ['protected a resource that uses it', [], protecting(FILES, true)],
     ['taken protect: false off a bucket', [FILES], BY_DEFAULT],
-  ])('an API stays if another stack has %s', async (_, before, bucket) => {
+  ])('the claim on an API ends, although another stack has %s', async (_, before, bucket) => {
     const api = step('api', 'serviceusage.services.enable', {
       project_id: PROJECT,
       service_name: 'storage.googleapis.com',
     });
     const { stack, finish } = await duringDestroy([api], before);
     expect(await stack('prod', [bucket]).apply()).toMatchObject({ code: 0 });
-    expect(outcomes(await finish())).toEqual({ slow: 'deleted', api: 'STALE' });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', api: 'noop' });
+    expect(outcomes(await stack('prod', [api]).apply())).toMatchObject({ api: 'noop' });
   });
 
   test('claims on other resources stop no delete', async () => {

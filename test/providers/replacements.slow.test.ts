@@ -25,7 +25,7 @@ import { FOLDER_ID, SECOND_FOLDER_ID } from '../whole-product/simulation/kinds/y
 import { Playbook, type Resource } from '../whole-product/simulation/playbooks.ts';
 import { GoogleCloud } from '../whole-product/simulation/world/google.ts';
 import { hurriedTiming, targetOf } from './google/support/cloud.ts';
-import { declared, stepOf } from './google/support/steps.ts';
+import { linked, stepOf } from './google/support/steps.ts';
 import { cloudOf } from './yandex/support/cloud.ts';
 import { CATALOGUES } from './yandex/support/house.ts';
 
@@ -203,6 +203,7 @@ const REFUSED: Readonly<Record<string, ValueObject>> = {
   'storage.buckets': {
     project: 'acme-main',
     name: 'acme-b',
+    location: 'EU',
     retentionPolicy: { retentionPeriod: '1', isLocked: true },
   },
 };
@@ -215,7 +216,8 @@ describe("a rule of Google's that refuses a create", () => {
 
   test.each(Object.entries(REFUSED))('refuses the create of a replacement of %s', async (kind, input) => {
     const session = (await openGoogle()).openSession();
-    const target = targetOf(declared(stepOf('it', `${kind}.ensure`, input)));
+    // A rule without a source links with a warning.
+    const target = targetOf(linked([stepOf('it', `${kind}.ensure`, input)]).declarations.get('it') ?? expect.fail());
     const ofNew = await session.assess({ kind: 'create', replaces: null }, target);
     const code = /firewall|users$/.test(kind) ? 'MISSING_KEY' : 'INVALID_VALUE';
     expect(ofNew).toMatchObject({ obstacles: [{ code, severity: 'error' }] });

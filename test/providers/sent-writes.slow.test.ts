@@ -277,6 +277,9 @@ test("each of Google's hand-written kinds is created, changed and deleted by a r
   const deleted = await stepByStep(cloud, 'destroy', received);
   const kinds = [...ACTIONS.values()].flatMap(({ spec }) => (spec.kind === 'ensure' ? kindNameOf(spec.name) : []));
   expect(kinds.filter((kind) => !created.includes(kind))).toEqual([]);
-  // Google can't delete a service agent, so a destroy only ends the ownership.
-  expect(kinds.filter((kind) => !deleted.includes(kind))).toEqual(['google.serviceusage.serviceIdentities']);
+  // A destroy only ends the ownership of a service agent, which Google can't delete, and of an API.
+  expect(kinds.filter((kind) => !deleted.includes(kind))).toEqual([
+    'google.serviceusage.serviceIdentities',
+    'google.serviceusage.services',
+  ]);
 });

@@ -61,6 +61,7 @@ export const COMMON: Steps = edited(
         snapshot_id: 'fd8snapshot000000001',
         block_size_kib: 8,
       },
+      { protect: false },
     ],
     ...only(EVERYTHING, 'account', 'editor', 'pg', 'function', 'k8s', 'nodes', 'targets', 'balancer'),
   },

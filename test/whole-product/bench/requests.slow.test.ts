@@ -47,8 +47,9 @@ const DISTANT = { ...INSTANT, latencyMs: 100 };
 
 // 0.8.0 sent as many requests, in 14 and 16 round trips for a clean plan.
 test.each([
-  { fixture: 'small-service', requests: 17 },
-  { fixture: 'web-service', requests: 34 },
+  { fixture: 'small-service', requests: 17, driftTrips: 2 },
+  // Its drift starts with 33 reads, and 32 go at once. Another read may need the one that waits.
+  { fixture: 'web-service', requests: 34, driftTrips: 3 },
 ])('$fixture is planned in four round trips, and updated in eight', { timeout: 120_000 }, async (job) => {
   const cloud = await openRealisticCloud(DISTANT);
   cloud.useFixture(job.fixture);
@@ -57,7 +58,7 @@ test.each([
   await planAndApply(googleSite(cloud, 'playbook.yaml'));
 
   expect((await within(cloud, 4, 'plan', 'playbook.yaml', '--detailed-exitcode')).sent).toBe(job.requests);
-  await within(cloud, 2, 'drift', 'playbook.yaml');
+  await within(cloud, job.driftTrips, 'drift', 'playbook.yaml');
   await within(cloud, 4, 'adopt', 'playbook.yaml');
   cloud.writeText('playbook.yaml', playbook.replace('container/hello', 'container/hello:2'));
   const plan = await within(cloud, 4, 'plan', 'playbook.yaml', '--format', 'json');

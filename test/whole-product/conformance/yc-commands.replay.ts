@@ -9,16 +9,8 @@ import { beforeFlags } from '../../../src/providers/yandex/yc/errors.ts';
 import { GETTABLE_KINDS, readsOfOther } from '../../../src/providers/yandex/yc/undeclarable-kinds.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from '../../support/yandex-services/events.ts';
 import { COMMON, COMMON_EDITS, SETTINGS, SETTINGS_EDITS } from '../../support/yandex-services/settings.ts';
-import {
-  declareServices,
-  destroy,
-  EDITS,
-  EVERYTHING,
-  edited,
-  MACHINE,
-  MACHINE_EDITS,
-  openYcWithKnobs,
-} from '../../support/yandex-services/steps.ts';
+import { EDITS, EVERYTHING, MACHINE, MACHINE_EDITS, openYcWithKnobs } from '../../support/yandex-services/steps.ts';
+import { playLife } from '../../support/yandex-services/whole-life.ts';
 import { LOOKED_UP, LOOKED_UP_VERBS } from './support/yc-looked-up.ts';
 
 declare module 'vitest' {
@@ -121,10 +113,6 @@ test.each([
   ['a machine', MACHINE, MACHINE_EDITS],
 ])('the command lines for %s have only flags and properties of the reference', async (_, steps, edits) => {
   const cloud = await openYcWithKnobs();
-  for (const declared of [steps, edited(steps, edits)]) {
-    declareServices(cloud, declared);
-    await cloud.applied();
-  }
-  expect((await destroy(cloud)).code).toBe(0);
+  await playLife(cloud, steps, edits);
   expect([...new Set(cloud.fake.commands().flatMap(({ argv }) => problemsOf(argv)))]).toEqual([]);
 });

@@ -58,7 +58,7 @@ async function onYandex(): Promise<Scene> {
     cloud.fake.addFaults({ match: 'vpc network create', nth: 2, action: { kind: 'hang', when: 'after' } });
     return () => cloud.counts['network'] === 2;
   };
-  return { cloud, env: {}, hangAtSecond, created };
+  return { cloud, env: { INFRA_EVENTLOG: '.infra/eventlog.jsonl' }, hangAtSecond, created };
 }
 
 async function openPipeline(kind: ForgeKind, scene: Scene) {

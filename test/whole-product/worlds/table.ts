@@ -52,6 +52,7 @@ export const IMPOSSIBLE: Readonly<Record<string, (world: SmallWorld) => boolean>
   'only Yandex rolls back': (world) => world.way === 'rollback' && !isYandex(world),
   "an authoritative step removes only Google's grants": (world) =>
     world.way === 'authoritative' && (isYandex(world) || !useOf(world).removes.includes('grant')),
+  'only a step of its own disables an API': ({ use, way }) => use === 'api' && way !== 'delete-step',
   'some resources are never replaced': (world) => world.way === 'replacement' && has(world, 'irreplaceable'),
   'a result needs a template, and the template its step': (world) =>
     has(world, 'opaque') && (!seesResults(world) || (isUnedited(world) && !keepsOldStep(world))),

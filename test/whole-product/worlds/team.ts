@@ -277,8 +277,6 @@ export class Team {
   lastReviews(): string[][] {
     const world = this.#world;
     const ofUser = ['plan', ...this.#userScope(), '--prune'];
-    // Without its API, no read can show that the user is gone.
-    if (destroysUser(world) && world.use === 'api') return [];
     if (destroysUser(world)) return [['destroy', ...this.#removalScope()]];
     if (world.way === 'destroy') return [['destroy', ...BASE_ALONE], ofUser];
     return [['plan', ...this.#removalScope(), '--prune'], ...(world.place === 'unlisted-stack' ? [ofUser] : [])];

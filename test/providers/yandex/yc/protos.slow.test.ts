@@ -10,21 +10,18 @@ import { payloadRow } from '../../../../src/providers/yandex/writes/secrets.ts';
 import { beforeFlags } from '../../../../src/providers/yandex/yc/errors.ts';
 import { operationOf } from '../../../../src/providers/yandex/yc/operations.ts';
 import { folderRow } from '../../../../src/providers/yandex/yc/reads.ts';
-import { expectExit } from '../../../support/cloud/google.ts';
 import { FOLDER } from '../../../support/cloud/yandex.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from '../../../support/yandex-services/events.ts';
 import { COMMON, COMMON_EDITS, SETTINGS, SETTINGS_EDITS } from '../../../support/yandex-services/settings.ts';
 import {
-  declareServices,
-  destroy,
   EDITS,
   EVERYTHING,
-  edited,
   intercepted,
   MACHINE,
   MACHINE_EDITS,
   openYcWithKnobs,
 } from '../../../support/yandex-services/steps.ts';
+import { playLife } from '../../../support/yandex-services/whole-life.ts';
 import { messageOf } from './support/commands.ts';
 import { misfits, watchedSample } from './support/json.ts';
 import { messageNamed } from './support/messages.ts';
@@ -71,11 +68,7 @@ test.each([
     if (JSON.stringify(answer) !== '[]') for (const misfit of misfitsOfAnswer(argv, answer, seen)) found.add(misfit);
     return result;
   });
-  for (const declared of [steps, edited(steps, edits)]) {
-    declareServices(cloud, declared);
-    await cloud.applied();
-  }
-  expectExit(await destroy(cloud), 0);
+  await playLife(cloud, steps, edits);
   const excused = [...NEWER_THAN_SDK, UNTYPED].map((name) => `${name} does not exist`);
   expect([...found].filter((misfit) => !excused.includes(misfit))).toEqual([]);
   expect(seen.size).toBeGreaterThan(50);
