@@ -2,6 +2,7 @@
 
 import { advice, infra } from '../../core/command-hints.ts';
 import { diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { compareText } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
@@ -122,6 +123,10 @@ function hostsOfDelete({ catalogue, declaration, step }: PreparedStep): readonly
 function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
   const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
   const byStack = Map.groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
+  // The digest covers the lender's guard, and must not depend on the order of the steps.
+  const byAddress = once((alike: typeof steps) =>
+    alike.toSorted((a, b) => compareText(a.step.address, b.step.address)),
+  );
   return (owned) => {
     const playbook = playbookOf(prepared, owned);
     const defaults = playbook.defaults?.find(({ provider }) => provider === owned.provider);
@@ -129,8 +134,8 @@ function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
     const name = stepNameOf(owned);
     const own =
       alike.find(({ step }) => localAddress(step) === owned.step) ?? alike.find(({ step }) => step.name === name);
-    const lender =
-      (own ?? alike.find(({ step }) => jsonEquals(step.auth, defaults?.auth ?? null)) ?? alike[0])?.step ?? defaults;
+    const hasUsualAuth = ({ step }: PreparedStep) => jsonEquals(step.auth, defaults?.auth ?? null);
+    const lender = (own ?? byAddress(alike).find(hasUsualAuth) ?? alike[0])?.step ?? defaults;
     const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1, isWholeFile: true };
     if (lender === undefined) return { source };
     const { auth, endpoint, poll, timeoutMs, settings } = lender;

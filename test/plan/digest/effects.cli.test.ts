@@ -65,5 +65,16 @@ function describeCloud<C extends AnyCloud>(open: () => Promise<C>, draftOf: (clo
   });
 }
 
+test('a prune does not take its guard from whichever step comes first', async () => {
+  const cloud = await openGoogle();
+  const draft = googleDraft(cloud);
+  for (const name of ['a guard', 'a prune']) ON_GOOGLE[name]?.edit?.(draft);
+  const digestFrom = async (first: string) => {
+    write(cloud, draft, [...new Set([first, ...Object.keys(draft.steps)])]);
+    return (await cloud.plan('--no-save')).plan.digest;
+  };
+  expect(await digestFrom('other')).toBe(await digestFrom('same'));
+});
+
 describe('on Google', () => describeCloud(rewinding(openGoogle), googleDraft, ON_GOOGLE));
 describe('on Yandex', () => describeCloud(copying(openYandex), yandexDraft, ON_YANDEX));
