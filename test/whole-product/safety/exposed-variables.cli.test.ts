@@ -159,7 +159,9 @@ async function play(cloud: AnyCloud, defaults: object, field: Field, use: Use, m
   };
   const planned = await run(['plan', 'playbook.yaml', '-v', ...REPORTS]);
   const isRefused = planned.code !== 0;
-  if (isRefused) expect(planned.stderr).toMatch(/public_env/);
+  // No condition can read a loop's element, public or not.
+  const readsElement = use.field === 'condition' && route.startsWith('loop');
+  if (isRefused) expect(planned.stderr).toMatch(readsElement ? /public_env|can't read `item`/ : /public_env/);
   expect((await run(['validate', 'playbook.yaml'])).code === 0).toBe(!isRefused);
   const forge = await new FakeForge('github').start();
   const pull = forge.open();

@@ -13,6 +13,16 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
     fits: /^stays: projects\/\S+: services\.artifactregistry\.googleapis\.com\.state = ENABLED$/,
     reason: 'Google enables it along with Cloud Run. No step has declared it, so none disables it.',
   },
+  'an API that has left the playbook': {
+    fits: /^stays: projects\/\S+: services\.(pubsub|run)\.googleapis\.com\.state = ENABLED$/,
+    edit: / services(\.\d+)?: dropped$/,
+    reason: 'A prune only ends the claim on it, since other services may need it.',
+  },
+  'a disk that grows by itself': {
+    fits: /^\w+: \/\/sqladmin\/\S+: settings\.dataDiskSizeGb = \d+, with only a warning$/,
+    edit: / disk_gb: /,
+    reason: "The declared size is the least one, and Cloud SQL can't shrink a disk in an update. The plan says so.",
+  },
   'an earlier version of a secret': {
     fits: /^stays: \/\/secretmanager\/\S+\/versions\/\d+$/,
     reason: 'A rotation adds a version, and running programs may still read the one before.',
@@ -42,6 +52,10 @@ export const EXCEPTIONS: Readonly<Record<string, Exception>> = {
   "a cluster's closed DNS endpoint": {
     fits: /^stays: \/\/container\/\S+: controlPlaneEndpointsConfig\.dnsEndpointConfig\.allowExternalTraffic = false$/,
     reason: 'Only `false` closes it in an update. It is closed in a cluster that never had the switch, too.',
+  },
+  "a cluster's public nodes": {
+    fits: /^stays: \/\/container\/\S+: networkConfig\.defaultEnablePrivateNodes = false$/,
+    reason: 'The update spells out the default, which a create leaves out.',
   },
   "a small tier's edition": {
     fits: /^a false alarm: settings\.edition: /,

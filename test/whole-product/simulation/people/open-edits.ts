@@ -50,7 +50,8 @@ export function endWithoutCommand(team: Team, plan: Command<Plan>, warning: Diag
   const [field] = fieldsNamedBy(warning, declared);
   const offers = `${hint} ${isYandex(resource.kind) ? '' : 'create_only'}`;
   const [pattern, way] = dice.maybe(WAYS.filter(([words]) => words.test(offers))) ?? [];
-  if (field === undefined || thing === undefined || way === undefined || dice.chance(0.4)) return false;
+  if (field === undefined || thing === undefined || way === undefined) return false;
+  if (dice.chance(0.4) && hint?.includes('infra ')) return false;
   story.tell(`the team follows "${pattern?.exec(offers)}" for ${field.input} of ${address}`);
   way({ ...team, resource, declared, field, thing });
   terminal.save(playbook);
