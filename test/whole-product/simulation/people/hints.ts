@@ -48,8 +48,20 @@ interface BlockedStep extends Block {
   readonly followed: Set<string>;
 }
 
+type Remedies = readonly (readonly [RegExp, (block: BlockedStep) => unknown])[];
+
+/** For the blocked delete of a removed step, which the team can't edit. */
+const REMEDIES_OF_PRUNES: Remedies = [
+  [/write a delete step/, ({ playbook, resource }) => playbook.deletions.push(resource)],
+  [/Remove those (?:resources )?in their own stack first/, removeTheirContents],
+  [/Delete its peerings and its private services connection/, disconnect],
+  [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
+  [/another owner, or delete it/, deleteObstacles],
+  [/The machine \w+ \((\w+)\) has the disk/, deleteById],
+];
+
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
-const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
+const REMEDIES: Remedies = [
   [/(?<!Then, to replace it.*)with (--replace) '?([^\s'.]+)/, applyWith],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/is protected\. To replace it, |so it is protected|This status is final/, releaseAndReplace],
@@ -115,14 +127,17 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
   // The plan may have warned of the error or of its cause, and said what to do then.
   const causes = [code, 'OTHER_PLAYBOOK', ...(code === 'REQUEST_REFUSED' ? ['FAILED_STATE'] : [])];
   const warning = step?.diagnostics.find((one) => causes.includes(one.code) && one.severity === 'warning');
-  const isBlocked = (one: Resource) => addressOf(one) === address;
+  // The delete of a removed step has its resource's URN as its address.
+  const labels = terminal.oracle.ledger.labelsOf(address);
+  const isBlocked = (one: Resource) => addressOf(one) === address || labels.has(labelIn(one, stack));
+  const stepsIn = (one: Playbook) => (labels.size > 0 ? one.removed : [...one.resources, ...one.deletions]);
   const playbook = terminal
     .playbooksOf(stack)
     .filter(({ file }) => files.length === 0 || files.includes(file))
-    .find(({ resources, deletions }) => [...resources, ...deletions].some(isBlocked));
-  const resource = playbook && [...playbook.resources, ...playbook.deletions].find(isBlocked);
-  if (playbook === undefined || resource === undefined) return followHintOfPrune(block, followed);
-  for (const [pattern, remedy] of REMEDIES) {
+    .find((one) => stepsIn(one).some(isBlocked));
+  const resource = playbook && stepsIn(playbook).findLast(isBlocked);
+  if (playbook === undefined || resource === undefined) return;
+  for (const [pattern, remedy] of labels.size > 0 ? REMEDIES_OF_PRUNES : REMEDIES) {
     const [offer, ...words] = pattern.exec(`${detail} ${hint} ${warning?.hint}`) ?? [];
     const attempt = `${playbook.file} ${address} ${detail} ${offer}`;
     if (offer === undefined || followed.has(attempt)) continue;
@@ -132,26 +147,8 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
     terminal.save(playbook);
     return;
   }
-  if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED')
+  if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED' && labels.size === 0)
     withdrawReplacement({ ...block, playbook, resource, step, words: [], followed });
-}
-
-/** The blocked delete of a removed step has its resource's URN as its address. */
-function followHintOfPrune({ terminal, story, world, stack, error }: Block, followed: Set<string>): void {
-  const attempt = `${error.address} ${error.detail}`;
-  const [, database] = /It owns the database (\w+)/.exec(error.detail) ?? [];
-  const lacksAuth = error.hint?.includes('write a delete step');
-  if (followed.has(attempt) || !(database || lacksAuth)) return;
-  followed.add(attempt);
-  story.tell(`the team follows "${error.hint}" for ${error.address}`);
-  for (const thing of thingsLabelled(world.things(), `postgresql.database ${database}`))
-    world.byHand(`deletes ${labelOf(thing)}`, () => world.things().get(thing.key)?.remove());
-  const labels = terminal.oracle.ledger.labelsOf(error.address ?? null);
-  for (const playbook of lacksAuth ? terminal.playbooksOf(stack) : []) {
-    const removed = playbook.removed.findLast((one) => labels.has(labelIn(one, stack)));
-    if (removed !== undefined) playbook.deletions.push(removed);
-    terminal.save(playbook);
-  }
 }
 
 /** After a refused `replace: true` or `replace_on`, as after a refused `--replace`, the team goes on without it. */
@@ -464,4 +461,5 @@ function deleteObstacles({ world, terminal, plan, error }: BlockedStep): void {
   };
   for (const one of [...plan.deleteSteps, ...plan.declared])
     if (one.address === error.address) clear(declaredLabel(one));
+  for (const label of ledger.labelsOf(error.address)) clear(label);
 }
