@@ -39,20 +39,23 @@ interface Block extends Team, Scope {
   readonly error: Diagnostic;
 }
 
-interface BlockedStep extends Block {
+interface Offered extends Block {
+  /** What the remedy's pattern has captured. */
+  readonly words: readonly string[];
+}
+
+interface BlockedStep extends Offered {
   readonly playbook: Playbook;
   readonly resource: Resource;
   readonly step: PlannedStep | undefined;
-  /** What the remedy's pattern has captured. */
-  readonly words: readonly string[];
   readonly followed: Set<string>;
 }
 
-type Remedies = readonly (readonly [RegExp, (block: BlockedStep) => unknown])[];
+type Remedies<Blocked> = readonly (readonly [RegExp, (block: Blocked) => unknown])[];
 
 /** For the blocked delete of a removed step, which the team can't edit. */
-const REMEDIES_OF_PRUNES: Remedies = [
-  [/write a delete step/, ({ playbook, resource }) => playbook.deletions.push(resource)],
+const REMEDIES_OF_PRUNES: Remedies<Offered> = [
+  [/write a delete step/, writeDeleteStep],
   [/Remove those (?:resources )?in their own stack first/, removeTheirContents],
   [/Delete its peerings and its private services connection/, disconnect],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
@@ -61,7 +64,7 @@ const REMEDIES_OF_PRUNES: Remedies = [
 ];
 
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
-const REMEDIES: Remedies = [
+const REMEDIES: Remedies<BlockedStep> = [
   [/(?<!Then, to replace it.*)with (--replace) '?([^\s'.]+)/, applyWith],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/is protected\. To replace it, |so it is protected|This status is final/, releaseAndReplace],
@@ -99,7 +102,7 @@ const REMEDIES: Remedies = [
   [/Correct the id, or the value beside it/, ({ resource }) => delete resource.edits['input.hosts']],
   [/or plan with --prune\. This stack no longer declares/, (block) => pruneThere({ ...block, words: [block.stack] })],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
-  [/stop managing it there/, forgetThere],
+  [/stop managing it there/, (block) => forgetThere(block, block.step?.urn ?? '')],
   [/give (?:this step|the step in (\S+)) a logical_id|Give the step another logical_id/i, giveLogicalId],
   [/Change the "revision" of (\w+)|Change "revision"/, revise],
   [/runExecutionToken/, ({ resource, nextNumber }) => renewToken(resource, nextNumber)],
@@ -127,17 +130,14 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
   // The plan may have warned of the error or of its cause, and said what to do then.
   const causes = [code, 'OTHER_PLAYBOOK', ...(code === 'REQUEST_REFUSED' ? ['FAILED_STATE'] : [])];
   const warning = step?.diagnostics.find((one) => causes.includes(one.code) && one.severity === 'warning');
-  // The delete of a removed step has its resource's URN as its address.
-  const labels = terminal.oracle.ledger.labelsOf(address);
-  const isBlocked = (one: Resource) => addressOf(one) === address || labels.has(labelIn(one, stack));
-  const stepsIn = (one: Playbook) => (labels.size > 0 ? one.removed : [...one.resources, ...one.deletions]);
+  const isBlocked = (one: Resource) => addressOf(one) === address;
   const playbook = terminal
     .playbooksOf(stack)
     .filter(({ file }) => files.length === 0 || files.includes(file))
-    .find((one) => stepsIn(one).some(isBlocked));
-  const resource = playbook && stepsIn(playbook).findLast(isBlocked);
-  if (playbook === undefined || resource === undefined) return;
-  for (const [pattern, remedy] of labels.size > 0 ? REMEDIES_OF_PRUNES : REMEDIES) {
+    .find(({ resources, deletions }) => [...resources, ...deletions].some(isBlocked));
+  const resource = playbook && [...playbook.resources, ...playbook.deletions].find(isBlocked);
+  if (playbook === undefined || resource === undefined) return followHintOfPrune(block, followed);
+  for (const [pattern, remedy] of REMEDIES) {
     const [offer, ...words] = pattern.exec(`${detail} ${hint} ${warning?.hint}`) ?? [];
     const attempt = `${playbook.file} ${address} ${detail} ${offer}`;
     if (offer === undefined || followed.has(attempt)) continue;
@@ -147,8 +147,31 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
     terminal.save(playbook);
     return;
   }
-  if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED' && labels.size === 0)
+  if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED')
     withdrawReplacement({ ...block, playbook, resource, step, words: [], followed });
+}
+
+async function followHintOfPrune(block: Block, followed: Set<string>): Promise<void> {
+  const { address, detail, hint } = block.error;
+  for (const [pattern, remedy] of REMEDIES_OF_PRUNES) {
+    const [offer, ...words] = pattern.exec(`${detail} ${hint}`) ?? [];
+    const attempt = `${address} ${detail} ${offer}`;
+    if (offer === undefined || followed.has(attempt)) continue;
+    followed.add(attempt);
+    block.story.tell(`the team follows "${offer}" for ${address}`);
+    await remedy({ ...block, words });
+    return;
+  }
+}
+
+/** A prune has its resource's URN as its address. */
+function writeDeleteStep({ terminal, stack, error }: Block): void {
+  const labels = terminal.oracle.ledger.labelsOf(error.address);
+  for (const playbook of terminal.playbooksOf(stack)) {
+    const removed = playbook.removed.findLast((one) => labels.has(labelIn(one, stack)));
+    if (removed !== undefined) playbook.deletions.push(removed);
+    terminal.save(playbook);
+  }
 }
 
 /** After a refused `replace: true` or `replace_on`, as after a refused `--replace`, the team goes on without it. */
@@ -275,7 +298,7 @@ async function removeThere(block: BlockedStep): Promise<void> {
 }
 
 /** In each stack that the error names. */
-async function forgetThere({ terminal, step, error }: BlockedStep, urn = step?.urn ?? ''): Promise<void> {
+async function forgetThere({ terminal, error }: Block, urn: string): Promise<void> {
   for (const stack of STACKS.filter((one) => error.detail.includes(`"${one}"`))) {
     const shown = await terminal.type<Plan>(stack, ['forget', urn, '--stack', stack]);
     if (shown.document?.digest) await terminal.confirm(shown);
@@ -283,7 +306,7 @@ async function forgetThere({ terminal, step, error }: BlockedStep, urn = step?.u
 }
 
 /** A delete in the console leaves the other stack's claim, so that stack forgets the contents too. */
-async function removeTheirContents(block: BlockedStep): Promise<void> {
+async function removeTheirContents(block: Block): Promise<void> {
   deleteObstacles(block);
   for (const [urn] of block.error.detail.matchAll(/\b(?:google|yandex):[^\s,]+/g)) await forgetThere(block, urn);
 }
@@ -340,13 +363,13 @@ function removeElsewhere(block: BlockedStep): void {
 }
 
 /** The connection ends with its peering, which is no thing of the simulated run. */
-function disconnect(block: BlockedStep): void {
+function disconnect(block: Block): void {
   const { world, error } = block;
   deleteObstacles(block);
   world.byHand('deletes a private services connection', () => world.google.disconnect(nameIn(error.detail) ?? ''));
 }
 
-function deleteById({ world, words: [id = ''] }: BlockedStep): void {
+function deleteById({ world, words: [id = ''] }: Offered): void {
   world.byHand(`deletes ${id}`, () => world.things().get(id)?.remove());
 }
 
@@ -442,7 +465,7 @@ function giveOwnName(block: BlockedStep, edits: Resource['edits'] = {}): void {
 }
 
 /** Somebody deletes, in the console, the contents and the users of the step's resource. */
-function deleteObstacles({ world, terminal, plan, error }: BlockedStep): void {
+function deleteObstacles({ world, terminal, plan, error }: Block): void {
   const { ledger } = terminal.oracle;
   const isInTheWay = (thing: Thing, label: string) => {
     const parent = world.things().get(thing.parent ?? '');
