@@ -10,6 +10,7 @@ import {
   declareServices,
   destroy,
   EVERYTHING,
+  edited,
   only,
   openServices,
   settled,
@@ -83,4 +84,17 @@ describe('a user whose create lost its answer', () => {
     await cloud.yc(...'managed-postgresql user create other --cluster-name pg --generate-password'.split(' '));
     expect(await changes(cloud)).toEqual({ owner: 'create' });
   });
+});
+
+test('a password that an interrupted update has set is no open edit, although somebody edits the user', async () => {
+  const steps = { ...WITH_CLUSTER, ...only(EVERYTHING, 'kms', 'secret', 'password', 'owner') };
+  const cloud = await openServices(steps);
+  declareServices(cloud, edited(steps, { owner: { revision: 2 } }));
+  cloud.fake.setKnobs({ operationPolls: 1 });
+  cloud.fake.addFaults({ match: 'operation get', times: 100, action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  cloud.fake.clearFaults();
+  await cloud.yc(...'managed-postgresql user update app --cluster-name pg --conn-limit 25'.split(' '));
+  expectExit(await cloud.converge(), 0);
+  await settled(cloud);
 });
