@@ -13,7 +13,7 @@ import {
   stepsOf,
   thingsLabelled,
 } from '../oracle/seen.ts';
-import { addressOf, labelIn, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
+import { addressOf, labelIn, type Playbook, type Resource, STACKS, type Stack, takesDeleteStep } from '../playbooks.ts';
 import type { Story } from '../story.ts';
 import type { FaultInjection } from '../world/scheduler.ts';
 import { isAttachedTo, labelOf, nameIn, type Thing } from '../world/things.ts';
@@ -164,12 +164,14 @@ async function followHintOfPrune(block: Block, followed: Set<string>): Promise<v
   }
 }
 
-/** A prune has its resource's URN as its address. */
+/** A prune has its resource's URN as its address. If the team can't write that kind's delete step, it keeps the resource. */
 function writeDeleteStep({ terminal, stack, error }: Block): void {
   const labels = terminal.oracle.ledger.labelsOf(error.address);
   for (const playbook of terminal.playbooksOf(stack)) {
     const removed = playbook.removed.findLast((one) => labels.has(labelIn(one, stack)));
-    if (removed !== undefined) playbook.deletions.push(removed);
+    if (removed === undefined) continue;
+    if (takesDeleteStep(removed)) playbook.deletions.push(removed);
+    else copyInto(playbook, removed);
     terminal.save(playbook);
   }
 }
