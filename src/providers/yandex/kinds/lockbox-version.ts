@@ -165,7 +165,10 @@ function addVersion(change: ChildChange): ChildCommands {
       words: adding(parent.id, withEntries(marker, 'entry', keys)),
       stdin: async ({ secrets, itemsOf }) => {
         const versions = await itemsOf(lockboxVersion, parent.id);
-        const ours = 'entries' in desired || 'entries' in actual ? currentKeysOf(marker, versions) : [];
+        const hasList = 'entries' in desired || 'entries' in actual;
+        // A lone entry's still earlier keys stay, because the plan shows only the last one.
+        const isRenamed = (key: string) => key === actual['key'] && !keys.includes(key);
+        const ours = currentKeysOf(marker, versions).filter((key) => hasList || isRenamed(key));
         return payloadOf(
           newValues(change, secrets, ours),
           versions,

@@ -194,3 +194,11 @@ test('after a rollback, a delete takes the entry out of the current version and 
   await settled(cloud, '--prune');
   expect(await cloud.yc('lockbox', 'payload', 'get', '--id', id)).toMatchObject({ entries: [{ key: 'salt' }] });
 });
+
+test('the entry under a former key leaves the current version, and the earlier version keeps it', async () => {
+  const cloud = await openServices(TWO);
+  declareServices(cloud, edited(TWO, { v1: { key: 'renamed' } }));
+  await cloud.applied();
+  expect(versions(cloud)).toEqual(['one', 'one,two', 'two,renamed']);
+  await settled(cloud);
+});
