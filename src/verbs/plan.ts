@@ -123,8 +123,11 @@ function openElsewhere(
   const planned = new Set([...plan.steps, ...settled].map(({ urn }) => urn));
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
   const stacks = stacksOfPlaybooks([prepared.playbook], prepared.options);
+  // A held prune reads nothing, so it settles nothing.
+  const held = [...steps.values()].filter(({ item }) => item.isPruned && item.verdict?.kind === 'kept');
+  const unread = new Set(held.flatMap(({ urn, settlement }) => (settlement === null ? urn : [])));
   const interrupted = open
-    .filter(({ intent, isRunning }) => !isRunning && !planned.has(intent.urn))
+    .filter(({ intent, isRunning }) => !isRunning && (!planned.has(intent.urn) || unread.has(intent.urn)))
     .map((one) => {
       const { intent } = one;
       const why = declared.has(intent.urn) ? 'this run does not select' : 'this playbook does not declare';

@@ -144,7 +144,8 @@ export function judgeBystander(ledger: Ledger, before: Command<Plan>, after: Com
     const isShared = sharesAny || [...ledger.labelsOf(now.urn)].some((label) => label.endsWith('all'));
     if (isShared && JSON.stringify(then.input) === JSON.stringify(now.input))
       tally.excuse('steps of a bystander', 'a resource that stacks share');
-    else if ([then, now].some(changesWithTime)) tally.excuse('steps of a bystander', 'a step that changes with time');
+    else if ([then, now].some(changesWithTime) || awaitsRecover(after, now))
+      tally.excuse('steps of a bystander', 'a step that changes with time');
     else
       throw new Breach(
         7,
@@ -152,6 +153,11 @@ export function judgeBystander(ledger: Ledger, before: Command<Plan>, after: Com
         `${after.stack} ${now.address}: ${was} → ${is}`,
       );
   }
+}
+
+/** A held prune leaves an interrupted request to `recover`, and the plan says so. */
+function awaitsRecover({ document }: Command<Plan>, { urn }: PlannedStep): boolean {
+  return document?.diagnostics.some((one) => one.code === 'OPEN_INTENT' && one.urn === urn) === true;
 }
 
 function changesWithTime(step: PlannedStep): boolean {
