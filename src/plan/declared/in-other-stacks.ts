@@ -241,9 +241,11 @@ export function handOverHint({ ports, ownership }: Pick<PruningRun, 'ports' | 'o
     const both = infra('plan', '--stacks', [claim.stack, stack].sort().join(), '--prune');
     return advice`Only the plan of stack ${stack} can tell which resource its step means. Plan both together: \`${both}\``;
   }
+  const removal = advice`To delete it, first remove the step ${address} from stack ${stack}.`;
+  if (hasEphemeral(ports, stack)) return removal;
   // Without the target, that stack would also take every grant and API that the two stacks share.
   const takeOver = infra('plan', '--stack', stack, '--take-over', claim.stack, '--target', address);
   const unmark = ownership.catalogues.get(claim.provider)?.labels?.unmarkingOf(claim) ?? null;
   const way = unmark === null ? 'apply this plan' : advice`run ${unmark} and then apply this plan`;
-  return advice`To delete it, first remove the step ${address} from stack ${stack}. To move it there, ${way}: ${takeOver}`;
+  return advice`${removal} To move it there, ${way}: ${takeOver}`;
 }

@@ -304,6 +304,15 @@ test('a resource is offered to the lasting stack that declares it, and not to a 
   expect((await stacks.cloud.json('log owned --stack new')).owned).toHaveLength(1);
 });
 
+test('a resource that only a preview declares is held, and not offered', async () => {
+  const stacks = asPreview(await afterMoving(), 'new');
+  const { digest } = await stacks.cloud.json('plan --stack old --prune');
+  const { code, output } = await stacks.runFlat(`apply --stack old --prune --confirm ${digest}`);
+  expect([code, output]).toEqual([2, expect.stringContaining('first remove the step jobs from stack new.')]);
+  expect(output).not.toMatch(/takes ownership|--take-over/);
+  expect(stacks.cloud.readText('.infra/eventlog.jsonl')).not.toContain('offered_to');
+});
+
 test("a preview's resource is not offered to the lasting stack that declares it", async () => {
   const stacks = asPreview(await afterMoving(), 'old');
   const { digest } = await stacks.cloud.json('plan --stack old --prune');
