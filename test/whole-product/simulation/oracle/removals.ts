@@ -1,7 +1,7 @@
 // Rule 3: after exit 0, a resource that has left the playbook has left the cloud.
 import { labelOf, type Things } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';
-import { Breach, type Confirmed, declaredLabel } from './seen.ts';
+import { Breach, type Confirmed, declaredLabel, stepsOf } from './seen.ts';
 
 /** For an undisturbed apply of whole playbooks that has exited with 0. */
 export function judgeRemovals(ledger: Ledger, run: Confirmed, things: Things): void {
@@ -19,7 +19,12 @@ export function judgeRemovals(ledger: Ledger, run: Confirmed, things: Things): v
     if (!recordedBy.has(stack) || wasGivenUp || wasLetGo !== undefined || landedAfterRepeat) continue;
     // A grant or a key has the name of its account, so a rename of that changes its label.
     if (labelOf(things.get(thing.key) ?? thing) !== label) continue;
-    if (knownTo.size > 1) ledger.tally.excuse('resources that left a playbook', 'a resource that stacks share');
+    // Another stack may declare a shared name without having applied it.
+    const isOffered = stepsOf(shown.document).some(
+      ({ record, urn }) => record === 'offer' && ledger.labelsOf(urn).has(label),
+    );
+    if (knownTo.size > 1 || (isOffered && label.endsWith('all')))
+      ledger.tally.excuse('resources that left a playbook', 'a resource that stacks share');
     else throw new Breach(3, 'an apply exits with 0, and a resource that left its playbook is live', label);
   }
 }
