@@ -165,7 +165,10 @@ class Search {
   }
 }
 
-/** One search is linear, but each search of a replacement may read the rest of the text. So the reads are charged. */
+/**
+ * One search is linear, but each search of a replacement may read the rest of the text. So the reads are charged.
+ * That keeps `re2js` at 2.12: later releases unwrap this object, and have no other way to count their work.
+ */
 class MeteredText extends String {
   readonly #text: string;
   readonly #charge: (reads: number) => void;
