@@ -21,7 +21,8 @@ export function judgeRemovals(ledger: Ledger, run: Confirmed, things: Things): v
     if (labelOf(things.get(thing.key) ?? thing) !== label) continue;
     // Another stack may declare a shared name without having applied it.
     const isOffered = stepsOf(shown.document).some(
-      ({ record, urn }) => record === 'offer' && ledger.labelsOf(urn).has(label),
+      ({ diagnostics, urn }) =>
+        diagnostics.some(({ code }) => code === 'OTHER_STACK') && ledger.labelsOf(urn).has(label),
     );
     if (knownTo.size > 1 || (isOffered && label.endsWith('all')))
       ledger.tally.excuse('resources that left a playbook', 'a resource that stacks share');
