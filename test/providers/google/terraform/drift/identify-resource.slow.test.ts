@@ -62,7 +62,9 @@ function outcomeOf(type: string, values: JsonObject, marked: readonly string[] =
   return { ...googleClaims(document), isRead };
 }
 
-test('each identified type is read: with any values, with sensitive ones, and by its id alone', () => {
+test('each identified type is read: with any values, with sensitive ones, and by its id alone', {
+  timeout: 300_000,
+}, () => {
   const unread: string[] = [];
   let identified = 0;
   for (const type of ARGUMENTS.keys()) {
