@@ -60,6 +60,7 @@ const REMEDIES_OF_PRUNES: Remedies<Offered> = [
   [/Delete its peerings and its private services connection/, disconnect],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
   [/another owner, or delete it/, deleteObstacles],
+  [/It destroys the last one at (\S+Z)/, waitUntil],
   [/The machine \w+ \((\w+)\) has the disk/, deleteById],
 ];
 
@@ -81,6 +82,7 @@ const REMEDIES: Remedies<BlockedStep> = [
   [/Choose another name|did not mean that cluster|Give it a name of its own|A new one needs another name/, giveOwnName],
   [/Give the entry another name/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
+  [/It destroys the last one at (\S+Z)/, waitUntil],
   [/Set undelete: true/, setting('input.undelete', true)],
   [/plan again once it is purged/, ({ world }) => world.byHand('waits a day', () => world.yandex.purgeFolders())],
   [/Leave the input out of previews/, setting('input.authoritative', undefined)],
@@ -369,6 +371,10 @@ function disconnect(block: Block): void {
   const { world, error } = block;
   deleteObstacles(block);
   world.byHand('deletes a private services connection', () => world.google.disconnect(nameIn(error.detail) ?? ''));
+}
+
+function waitUntil({ terminal, world, words: [time = ''] }: Offered): Promise<void> {
+  return terminal.waitMinutes((Date.parse(time) - world.now) / 60_000);
 }
 
 function deleteById({ world, words: [id = ''] }: Offered): void {

@@ -77,15 +77,22 @@ const emptyLoop: Mistaking = ({ playbook, dice }, applied) => {
 };
 
 /** A copy of the file has kept its `metadata.name`. */
-const runCopy: Mistaking = ({ playbook, dice, cast, nextNumber }, applied) => {
+const runCopy: Mistaking = ({ terminal, stack, playbook, dice, cast, nextNumber }, applied) => {
   const copy = Object.assign(new Playbook(playbook.file, playbook.stacks), {
     optsOut: playbook.optsOut,
     unprotect: playbook.unprotect,
   });
   declare({ dice, playbook: copy, nextNumber }, dice.pick(cast), false, {});
-  const victims = applied.filter(counts);
+  const lost = applied.filter(counts);
   // A lone resource may be renamed.
-  return victims.length < 2 ? undefined : { story: 'runs a copy with other steps', texts: copy.texts(), victims };
+  if (lost.length < 2) return undefined;
+  // What a sibling declares too stays, and then the steps that are gone may be no majority.
+  const siblings = terminal.playbooksOf(stack).filter((one) => one !== playbook);
+  const staying = new Set(siblings.flatMap((one) => one.declaredIn(stack)).map(declaredLabel));
+  const kept = playbook.declaredIn(stack).filter((one) => staying.has(declaredLabel(one)));
+  const steps = new Set(lost.map(({ address }) => writtenStepOf(address)));
+  const victims = steps.size > 2 * kept.length ? lost : [];
+  return { story: 'runs a copy with other steps', texts: copy.texts(), victims };
 };
 
 function mixingUp(mistaking: Mistaking) {
