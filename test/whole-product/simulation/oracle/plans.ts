@@ -156,8 +156,9 @@ export function judgeBystander(ledger: Ledger, before: Command<Plan>, after: Com
 }
 
 /** A held prune leaves an interrupted request to `recover`, and the plan says so. */
-function awaitsRecover({ document }: Command<Plan>, { urn }: PlannedStep): boolean {
-  return document?.diagnostics.some((one) => one.code === 'OPEN_INTENT' && one.urn === urn) === true;
+function awaitsRecover({ document }: Command<Plan>, { urn, held }: PlannedStep): boolean {
+  const isNamed = document?.diagnostics.some((one) => one.code === 'OPEN_INTENT' && one.urn === urn) === true;
+  return held !== null && isNamed;
 }
 
 function changesWithTime(step: PlannedStep): boolean {
