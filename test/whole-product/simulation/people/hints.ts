@@ -51,21 +51,33 @@ interface BlockedStep extends Offered {
   readonly followed: Set<string>;
 }
 
-type Remedies<Blocked> = readonly (readonly [RegExp, (block: Blocked) => unknown])[];
+type Remedy<Blocked> = readonly [RegExp, (block: Blocked) => unknown];
+
+const REMOVING_THEIR_CONTENTS: Remedy<Offered> = [
+  /Remove those (?:resources )?in their own stack first/,
+  removeTheirContents,
+];
+const DISCONNECTING: Remedy<Offered> = [/Delete its peerings and its private services connection/, disconnect];
+const DELETING_OBSTACLES: Remedy<Offered> = [
+  /(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/,
+  deleteObstacles,
+];
+const WAITING: Remedy<Offered> = [/It destroys the last one at (\S+Z)/, waitUntil];
+const DELETING_THE_MACHINE: Remedy<Offered> = [/The machine \w+ \((\w+)\) has the disk/, deleteById];
 
 /** For the blocked delete of a removed step, which the team can't edit. */
-const REMEDIES_OF_PRUNES: Remedies<Offered> = [
+const REMEDIES_OF_PRUNES: readonly Remedy<Offered>[] = [
   [/write a delete step/, writeDeleteStep],
-  [/Remove those (?:resources )?in their own stack first/, removeTheirContents],
-  [/Delete its peerings and its private services connection/, disconnect],
-  [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
+  REMOVING_THEIR_CONTENTS,
+  DISCONNECTING,
+  DELETING_OBSTACLES,
   [/another owner, or delete it/, deleteObstacles],
-  [/It destroys the last one at (\S+Z)/, waitUntil],
-  [/The machine \w+ \((\w+)\) has the disk/, deleteById],
+  WAITING,
+  DELETING_THE_MACHINE,
 ];
 
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
-const REMEDIES: Remedies<BlockedStep> = [
+const REMEDIES: readonly Remedy<BlockedStep>[] = [
   [/(?<!Then, to replace it.*)with (--replace) '?([^\s'.]+)/, applyWith],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/is protected\. To replace it, |so it is protected|This status is final/, releaseAndReplace],
@@ -82,7 +94,7 @@ const REMEDIES: Remedies<BlockedStep> = [
   [/Choose another name|did not mean that cluster|Give it a name of its own|A new one needs another name/, giveOwnName],
   [/Give the entry another name/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
-  [/It destroys the last one at (\S+Z)/, waitUntil],
+  WAITING,
   [/Set undelete: true/, setting('input.undelete', true)],
   [/plan again once it is purged/, ({ world }) => world.byHand('waits a day', () => world.yandex.purgeFolders())],
   [/Leave the input out of previews/, setting('input.authoritative', undefined)],
@@ -93,8 +105,8 @@ const REMEDIES: Remedies<BlockedStep> = [
   [/put it back for one apply/, labelBeforeDelete],
   [/Remove its step from that playbook/, removeElsewhere],
   [/The step '?([^\s']+)'? of (\S+) declares .*(?:or remove the step there|Remove it from \S+ first)/, removeNamedStep],
-  [/Remove those (?:resources )?in their own stack first/, removeTheirContents],
-  [/Delete its peerings and its private services connection/, disconnect],
+  REMOVING_THEIR_CONTENTS,
+  DISCONNECTING,
   [/Add a step that ensures a secret version/, storeKey],
   [
     /the range overlaps another subnet/,
@@ -103,13 +115,13 @@ const REMEDIES: Remedies<BlockedStep> = [
   // The playbook is shared, and has got the live subnets of another stack's cluster.
   [/Correct the id, or the value beside it/, ({ resource }) => delete resource.edits['input.hosts']],
   [/or plan with --prune\. This stack no longer declares/, (block) => pruneThere({ ...block, words: [block.stack] })],
-  [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
+  DELETING_OBSTACLES,
   [/stop managing it there/, (block) => forgetThere(block, block.step?.urn ?? '')],
   [/give (?:this step|the step in (\S+)) a logical_id|Give the step another logical_id/i, giveLogicalId],
   [/Change the "revision" of (\w+)|Change "revision"/, revise],
   [/runExecutionToken/, ({ resource, nextNumber }) => renewToken(resource, nextNumber)],
   [/a longer timeout/, setting('timeout', undefined)],
-  [/The machine \w+ \((\w+)\) has the disk/, deleteById],
+  DELETING_THE_MACHINE,
   [/\((\w+)\) is in the way\..* Delete that /, deleteById],
   [/or delete the others|Keep one\. Delete the others|To stay with \w+, remove the infra labels/, deleteTwins],
   [
@@ -126,7 +138,7 @@ const REMEDIES: Remedies<BlockedStep> = [
 
 /** Follows the first remedy that the error offers and that is not in `followed`, and adds it there. */
 export async function followHint(block: Block, followed: Set<string>): Promise<void> {
-  const { terminal, story, plan, stack, files } = block;
+  const { terminal, plan, stack, files } = block;
   const { address, code, detail, hint } = block.error;
   const step = stepsOf(plan.document).find((one) => one.address === address);
   // The plan may have warned of the error or of its cause, and said what to do then.
@@ -138,32 +150,35 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
     .filter(({ file }) => files.length === 0 || files.includes(file))
     .find(({ resources, deletions }) => [...resources, ...deletions].some(isBlocked));
   const resource = playbook && [...playbook.resources, ...playbook.deletions].find(isBlocked);
-  if (playbook === undefined || resource === undefined) return followHintOfPrune(block, followed);
-  for (const [pattern, remedy] of REMEDIES) {
-    const [offer, ...words] = pattern.exec(`${detail} ${hint} ${warning?.hint}`) ?? [];
-    const attempt = `${playbook.file} ${address} ${detail} ${offer}`;
-    if (offer === undefined || followed.has(attempt)) continue;
-    followed.add(attempt);
-    story.tell(`the team follows "${offer}" for ${address}`);
-    await remedy({ ...block, playbook, resource, step, words, followed });
-    terminal.save(playbook);
+  if (playbook === undefined || resource === undefined) {
+    await followFirst(REMEDIES_OF_PRUNES, block, { text: `${detail} ${hint}`, place: `${address}` }, followed);
     return;
   }
-  if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED')
-    withdrawReplacement({ ...block, playbook, resource, step, words: [], followed });
+  const blocked = { ...block, playbook, resource, step, followed };
+  const message = { text: `${detail} ${hint} ${warning?.hint}`, place: `${playbook.file} ${address}` };
+  if (await followFirst(REMEDIES, blocked, message, followed)) terminal.save(playbook);
+  else if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED')
+    withdrawReplacement({ ...blocked, words: [] });
 }
 
-async function followHintOfPrune(block: Block, followed: Set<string>): Promise<void> {
-  const { address, detail, hint } = block.error;
-  for (const [pattern, remedy] of REMEDIES_OF_PRUNES) {
-    const [offer, ...words] = pattern.exec(`${detail} ${hint}`) ?? [];
-    const attempt = `${address} ${detail} ${offer}`;
+/** False if the message offers no remedy that is still to be tried at its place. */
+async function followFirst<Blocked extends Block>(
+  remedies: readonly Remedy<Blocked & Offered>[],
+  block: Blocked,
+  { text, place }: { readonly text: string; readonly place: string },
+  followed: Set<string>,
+): Promise<boolean> {
+  const { address, detail } = block.error;
+  for (const [pattern, remedy] of remedies) {
+    const [offer, ...words] = pattern.exec(text) ?? [];
+    const attempt = `${place} ${detail} ${offer}`;
     if (offer === undefined || followed.has(attempt)) continue;
     followed.add(attempt);
     block.story.tell(`the team follows "${offer}" for ${address}`);
     await remedy({ ...block, words });
-    return;
+    return true;
   }
+  return false;
 }
 
 /** A prune has its resource's URN as its address. If the team can't write that kind's delete step, it keeps the resource. */
