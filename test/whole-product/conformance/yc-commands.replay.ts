@@ -106,13 +106,17 @@ function problemsOf(argv: readonly string[]): readonly string[] {
 
 test.each([
   ['the services', EVERYTHING, EDITS],
-  ['nested settings', SETTINGS, SETTINGS_EDITS],
+  // `yc` can't unset a setting of PostgreSQL, so that edit stays open.
+  ['nested settings', SETTINGS, SETTINGS_EDITS, 2],
   ['triggers and log options', EVENTS, EVENTS_EDITS],
   ['the policies of Kubernetes', POLICIES, POLICIES_EDITS],
   ['common settings', COMMON, COMMON_EDITS],
   ['a machine', MACHINE, MACHINE_EDITS],
-])('the command lines for %s have only flags and properties of the reference', async (_, steps, edits) => {
-  const cloud = await openYcWithKnobs();
-  await playLife(cloud, steps, edits);
-  expect([...new Set(cloud.fake.commands().flatMap(({ argv }) => problemsOf(argv)))]).toEqual([]);
-});
+])(
+  'the command lines for %s have only flags and properties of the reference',
+  async (_, steps, edits, exitOfEdit = 0) => {
+    const cloud = await openYcWithKnobs();
+    await playLife(cloud, steps, edits, exitOfEdit);
+    expect([...new Set(cloud.fake.commands().flatMap(({ argv }) => problemsOf(argv)))]).toEqual([]);
+  },
+);

@@ -54,25 +54,30 @@ function misfitsOfAnswer(argv: readonly string[], answer: unknown, seen: Set<str
 
 test.each([
   ['every kind', EVERYTHING, EDITS],
-  ['nested settings', SETTINGS, SETTINGS_EDITS],
+  // `yc` can't unset a setting of PostgreSQL, so that edit stays open.
+  ['nested settings', SETTINGS, SETTINGS_EDITS, 2],
   ['triggers and log options', EVENTS, EVENTS_EDITS],
   ['the policies of Kubernetes', POLICIES, POLICIES_EDITS],
   ['common settings', COMMON, COMMON_EDITS],
   ['a machine', MACHINE, MACHINE_EDITS],
   ['a public address', MACHINE, { machine: { address_dependency: 'address' } }],
-])('the fake answers the life of %s with fields of the protos', { timeout: 120_000 }, async (_, steps, edits) => {
-  const [found, seen] = [new Set<string>(), new Set<string>()];
-  const cloud = intercepted(await openYcWithKnobs({ operationPolls: 0 }), (run) => async (argv, ...rest) => {
-    const result = await run(argv, ...rest);
-    const answer: unknown = /^[[{]\s*["{]/.test(result.stdout) ? JSON.parse(result.stdout) : [];
-    if (JSON.stringify(answer) !== '[]') for (const misfit of misfitsOfAnswer(argv, answer, seen)) found.add(misfit);
-    return result;
-  });
-  await playLife(cloud, steps, edits);
-  const excused = [...NEWER_THAN_SDK, UNTYPED].map((name) => `${name} does not exist`);
-  expect([...found].filter((misfit) => !excused.includes(misfit))).toEqual([]);
-  expect(seen.size).toBeGreaterThan(50);
-});
+])(
+  'the fake answers the life of %s with fields of the protos',
+  { timeout: 120_000 },
+  async (_, steps, edits, exitOfEdit = 0) => {
+    const [found, seen] = [new Set<string>(), new Set<string>()];
+    const cloud = intercepted(await openYcWithKnobs({ operationPolls: 0 }), (run) => async (argv, ...rest) => {
+      const result = await run(argv, ...rest);
+      const answer: unknown = /^[[{]\s*["{]/.test(result.stdout) ? JSON.parse(result.stdout) : [];
+      if (JSON.stringify(answer) !== '[]') for (const misfit of misfitsOfAnswer(argv, answer, seen)) found.add(misfit);
+      return result;
+    });
+    await playLife(cloud, steps, edits, exitOfEdit);
+    const excused = [...NEWER_THAN_SDK, UNTYPED].map((name) => `${name} does not exist`);
+    expect([...found].filter((misfit) => !excused.includes(misfit))).toEqual([]);
+    expect(seen.size).toBeGreaterThan(50);
+  },
+);
 
 /** The name of a message, and a function that gives null or undefined if it refuses the message. */
 type Reader = readonly [message: string, read: (row: unknown) => unknown];
