@@ -2,6 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { runInfra } from '../../../support/program/cli-host.ts';
 
 describe('explain', () => {
+  it('does not deny the exit code that a warning explains', async () => {
+    expect((await runInfra(['explain', 'EDIT_OPEN'])).stdout).toMatch(/exit\s+with\s+2\..*\n\nA warning\.\n$/s);
+  });
+
   it("shows a code's meaning and exit code", async () => {
     const told = await runInfra(['explain', 'digest_stale']);
     expect(told.code).toBe(0);
