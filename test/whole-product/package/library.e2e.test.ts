@@ -56,8 +56,21 @@ await infra.apply({ playbooks: ['org.yaml'] });
 (await infra.destroy({ confirm: '', signal: AbortSignal.timeout(1) })).steps[0]?.outcome;
 `;
 
-it("compiles the guide's example, which prints what the guide says and nothing else", () => {
+const BLOCKED = `
+import { openInfra } from '@stateless-infra/infra';
+import { errorsOf } from './errors.js';
+const infra = await openInfra({ emulator: true });
+const defaults = { stack: 'blocked', project: 'acme-shop', auth: { type: 'gcp_adc' } };
+const step = { step: 'missing', action: 'google.pubsub.topics.ensure', reconcile: 'adopt', input: { name: 'nowhere' } };
+const playbook = { apiVersion: 'infra/v1', metadata: { name: 'blocked' }, defaults, workflow: [step] };
+console.log(errorsOf(await infra.plan({ playbooks: [playbook] })).join('\\n'));
+await infra.close();
+`;
+
+it("compiles the guide's examples, which print what the guide says and nothing else", () => {
   writeFileSync(join(project, 'example.ts'), blockOf('ts'));
+  writeFileSync(join(project, 'errors.ts'), /## Handle failures.*?```ts\n(.*?)```/s.exec(GUIDE)?.[1] ?? '');
+  writeFileSync(join(project, 'blocked.mjs'), BLOCKED);
   writeFileSync(join(project, 'mistakes.ts'), MISTAKES);
   writeFileSync(join(project, 'common.cts'), "export { openInfra } from '@stateless-infra/infra';");
   const strict = {
@@ -70,6 +83,7 @@ it("compiles the guide's example, which prints what the guide says and nothing e
   writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions: { ...strict, ...node } }));
   expect(run(join(ROOT, 'node_modules/.bin/tsc'), ['-p', '.'])).toEqual({ status: 0, stdout: '', stderr: '' });
   expect(run(process.execPath, ['example.js'])).toEqual({ status: 0, stdout: blockOf('text'), stderr: '' });
+  expect(run(process.execPath, ['blocked.mjs']).stdout).toMatch(/^missing: ADOPT_ABSENT: it does not exist/);
 });
 
 it('passes the tests of the guide on testing a module', () => {
