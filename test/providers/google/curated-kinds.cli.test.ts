@@ -11,6 +11,9 @@ import { applyInOneRun } from '../../support/scenes/realistic.ts';
 const nameOf = (kind: string) => kind.replaceAll('.', '_');
 const madeBy = (kind: string) => `{{ steps.${nameOf(kind)}.resource.name }}`;
 
+/** The example of a Firestore index lies in this database. */
+const DATABASE = { name: 'projects/acme-web/databases/main', locationId: 'eur3', type: 'FIRESTORE_NATIVE' };
+
 /** A step for each refinement's example. Names that Google gives become references. */
 function examples(edits: Record<string, object> = {}) {
   const steps = GENERIC_KINDS.refinements
@@ -24,6 +27,7 @@ function examples(edits: Record<string, object> = {}) {
     });
   return [
     ...steps,
+    google('database', 'firestore.databases.ensure', DATABASE, { protect: false }),
     google('host', 'compute.sharedVpcHosts.ensure', { project: 'acme-net' }),
     google('guest', 'compute.sharedVpcServiceProjects.ensure', { host_project: 'acme-net', project: 'acme-data' }),
   ];
@@ -60,9 +64,9 @@ async function expectImported(cloud: Cloud, ofApplied: PlanDocument) {
   expect(steps.filter(({ change }) => change !== 'none').map(({ urn, diff }) => ({ urn, diff }))).toEqual([]);
   const urns = new Set(steps.map(({ urn }) => urn));
   const applied = ofApplied.steps.map(({ urn }) => urn);
-  // Google has no list of service identities, and no step makes the database of the Firestore example.
+  // Google has no list of service identities, and a Firestore database is not among the import's default kinds.
   // The import writes a perimeter with its elements, and no private services connection.
-  const unlisted = /serviceIdentities|firestore:|servicePerimeters\.|services\.connections/;
+  const unlisted = /serviceIdentities|firestore:databases:|servicePerimeters\.|services\.connections/;
   const ofAgent = /@gcp-sa-logging\./;
   const missing = applied.filter((urn) => !urns.has(urn)).map(String);
   expect(missing.filter((urn) => !unlisted.test(urn) && !ofAgent.test(urn))).toEqual([]);
