@@ -17,7 +17,7 @@ function iapSettings(id: string, owner: string, nameOf: (name: string) => string
   return google(id, `${owner}.iapSettings`, input, {
     mutableFields: [
       mutable('applicationSettings.cookieDomain', 'a.example', 'b.example', 'c.example'),
-      mutable('accessSettings.corsSettings.allowHttpOptions', true, false),
+      { ...mutable('accessSettings.corsSettings.allowHttpOptions', true, false), keepsZero: true },
       text('accessSettings.oauthSettings.loginHint'),
     ],
   });

@@ -26,6 +26,8 @@ export interface MutableField {
   readonly usual?: unknown;
   /** The cloud omits its zero too. So only a missing object around the field stands for `usual`. */
   readonly omitsZero?: true;
+  /** The cloud returns its zero, and a new resource lacks the field. */
+  readonly keepsZero?: true;
   /** The cloud can't change it in place. */
   readonly isFixed?: true;
   /** Somebody in the console can clear it. */

@@ -1,10 +1,11 @@
 import type { PlannedStep } from '@stateless-infra/infra';
 import { expect, test } from 'vitest';
+import { ACCESS_KINDS } from '../kinds/google-access.ts';
 import { WITH_ZEROS } from '../kinds/zeros.ts';
 import type { Declared } from '../playbooks.ts';
 import type { Fields } from '../values.ts';
 import type { Exchange, Thing } from '../world/things.ts';
-import { followValues, judgeAppliedEdits } from './edits.ts';
+import { expectRecords, followValues, judgeAppliedEdits, judgePlannedEdits } from './edits.ts';
 import { Ledger } from './ledger.ts';
 import type { Command, Confirmed } from './seen.ts';
 
@@ -78,4 +79,30 @@ test.each([
   judge({ ...first, step: { ...first.step, reconcile } })();
   const withoutLine = expect(judge(declaring({})));
   (isOwn ? withoutLine : withoutLine.not).toThrow('the cloud lacks an edit');
+});
+
+test('a removed false that the cloud still returns may be called open', () => {
+  const declared = { ...declaring({}), kind: ACCESS_KINDS.find(({ id }) => id === 'iap') } as Declared;
+  const open = warning('EDIT_OPEN', 'accessSettings.corsSettings: The cloud still has it.');
+  const step = { held: null, ...open } as unknown as PlannedStep;
+  const judge = (accessSettings: Fields) => () =>
+    judgePlannedEdits(new Ledger(), { stack: 'prod', declared, step, thing: wall({ accessSettings }) });
+  expect(judge({ corsSettings: { allowHttpOptions: false } })).not.toThrow();
+  expect(judge({})).toThrow('an edit is called open, and the cloud has it');
+});
+
+test.each([
+  { stack: 'dev', priority: 5, change: 'none', staysOwn: false },
+  { stack: 'dev', priority: 5, change: 'blocked', staysOwn: true },
+  { stack: 'dev', priority: 6, change: 'update', staysOwn: true },
+  { stack: 'prod', priority: 5, change: 'none', staysOwn: true },
+])("prod's value 5 after a run without a report: %j", ({ stack, priority, change, staysOwn }) => {
+  const [ledger, thing] = [new Ledger(), wall({ priority: 5 })];
+  const { givers } = ledger.biographyOf(thing);
+  givers.set('priority', 'prod');
+  const steps = [{ address: 'wall1', change, diagnostics: [] }];
+  const shown = { declared: [declaring({ priority })], document: { steps } };
+  const run = { stack, argv: ['apply'], shown, document: null, things: new Map([[thing.key, thing]]) };
+  expectRecords(ledger, run as unknown as Confirmed);
+  expect(givers.has('priority')).toBe(staysOwn);
 });

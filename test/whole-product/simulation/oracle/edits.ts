@@ -120,14 +120,25 @@ export function expectRecords(ledger: Ledger, confirmed: Confirmed): void {
       for (const thing of thingsLabelled(run.things, declaredLabel(declared)).concat(renamed)) {
         const { givers } = ledger.biographyOf(thing);
         for (const { input } of ended) if (givers.get(input) === run.stack) givers.delete(input);
+        if (step.change !== 'blocked') endOthersValues(ledger, { stack: run.stack, declared, thing });
       }
     }
 }
 
+/** A stack that finds another stack's value in place may record it as its own. */
+function endOthersValues(ledger: Ledger, { stack, declared, thing }: Omit<Ensured, 'step'>): void {
+  const { givers } = ledger.biographyOf(thing);
+  for (const field of fieldsOf(declared)) {
+    const isInPlace = wantedBy(declared, field) !== undefined && hasArrived({ declared, thing }, field);
+    if (isInPlace && givers.get(field.input) !== stack) givers.delete(field.input);
+  }
+}
+
 /** Whether the cloud has what the step declares. Without a line, that is what a new resource gets. */
 function hasArrived({ declared, thing }: Pick<Ensured, 'declared' | 'thing'>, field: MutableField): boolean {
-  const unset = field.usual ?? liveForm(field, field.unlessSet);
-  return isSame(wantedBy(declared, field) ?? unset, liveValueOf(thing, field));
+  const wanted = wantedBy(declared, field) ?? field.usual ?? liveForm(field, field.unlessSet);
+  const live = liveValueOf(thing, field);
+  return field.keepsZero && wanted === undefined ? live === undefined : isSame(wanted, live);
 }
 
 /** The fields in which the cloud still has the value of an earlier version of the step. */
