@@ -3,7 +3,7 @@ import { moveNotes, remarking } from '../declared/moved-between-stacks.ts';
 import { adviseOnBlockingUsers } from '../deletion/remaining-users.ts';
 import { isDisposableOrNew, withoutCloudGuard } from '../ephemeral.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
-import { doneBeforeEdit, settleFormerRename } from '../intents/resolve-intent.ts';
+import { doneBeforeEdit, partlyDoneBeforeEdit, settleFormerRename } from '../intents/resolve-intent.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 import { refusePlaceholder } from './deployed-code.ts';
@@ -48,13 +48,14 @@ async function withUndeclaredDrift(context: PlanContext, plain: StepRun): Promis
 }
 
 /**
- * Plans the step, ordinarily once. If it was edited after an interrupted write that did succeed, it is planned again
- * with that write's facts. The plan would otherwise miss the fields that the edit removed.
+ * Plans the step, ordinarily once. If it was edited after an interrupted write that did succeed, even in part, it is
+ * planned again with that write's facts. The plan would otherwise miss the fields that the edit removed.
  */
 async function planPastInterruption(context: PlanContext, item: PreparedStep): Promise<StepRun> {
   const run = await planOnce(context, item, context.settledBefore?.get(item.step.address) ?? null);
-  const done =
-    run.kind === 'ensure' && run.settlement && (await doneBeforeEdit(run, run.settlement, context.ownership));
+  if (run.kind !== 'ensure' || run.settlement === null) return run;
+  const { settlement } = run;
+  const done = (await doneBeforeEdit(run, settlement, context.ownership)) ?? partlyDoneBeforeEdit(run, settlement);
   return done ? await planOnce({ ...context, ownership: context.ownershipAfter(done) }, item, done) : run;
 }
 

@@ -196,6 +196,14 @@ export async function doneBeforeEdit(run: StepRun, settlement: Settlement, owner
   return asSent?.verdict === 'done' ? asSent : null;
 }
 
+/** The settlement, if the step was edited after an interrupted update that has set some of its values. Otherwise null. */
+export function partlyDoneBeforeEdit({ declared }: StepRun, settlement: Settlement): Settlement | null {
+  const { operation, provider_fact: fact } = settlement.open.intent;
+  return operation === 'update' && settlement.facts.length > 0 && !jsonEquals(fact.desired, declared)
+    ? settlement
+    : null;
+}
+
 const intentsById = onceWeakly((open: PlanContext['openIntents']) =>
   Map.groupBy([...open.values()], ({ intent }) => intent.provider_fact.resource_id),
 );

@@ -320,13 +320,11 @@ describe.each([
     return place;
   }
 
-  test.each(['at once', 'after recover'])('is cleared or open when it is removed %s', async (when) => {
+  test.each(['at once', 'after recover'])('is cleared when it is removed %s', async (when) => {
     const place = await killedAndEdited(when);
     writeVersion(place, scene, 0);
-    const isOpenEdit = values[0] === undefined && when === 'at once';
     const [shown, empty] = defaults === GOOGLE ? [`"${values[1]}"`, '(removed)'] : [values[1], '""'];
-    const words = isOpenEdit ? `The cloud still has ${shown}` : `${shown} → ${empty}`;
-    expect((await plan(place)).printed).toContain(`${field}: ${words}`);
+    expect((await plan(place)).printed).toContain(`${field}: ${shown} → ${empty}`);
   });
 
   test('is no drift after recover, and the edit by hand is', async () => {
@@ -337,6 +335,20 @@ describe.each([
     await apply(place);
     expect(await place.run('drift', 'playbook.yaml', '--strict')).toMatchObject({ code: 0 });
   });
+});
+
+test.each([
+  ['google.pubsub.topics', GOOGLE],
+  ['yandex.vpc.network', YANDEX],
+])('after a half-done update of %s, a revert removes the label that it has added', async (kind, defaults) => {
+  const labels = (at: number) => ({ tier: 'gold', ...(at > 1 && { team: 'shop' }) });
+  const scene = { defaults, steps: (at: number) => [step('it', kind, { name: 'main', labels: labels(at) })], sent: '' };
+  const { place } = await killed(scene);
+  editLabelByHand(place);
+  writeVersion(place, scene, 1);
+  expect((await plan(place)).printed).toContain('labels.team: shop → (removed)');
+  await apply(place);
+  expect(await place.run('drift', 'playbook.yaml', '--strict')).toMatchObject({ code: 0 });
 });
 
 test('after recover, a value of a killed update that has replaced a default is no drift', async () => {
@@ -368,7 +380,7 @@ describe.each([
   const edits = [{}, { labels: { tier: 'gold' }, [field]: value }, { labels: { tier: 'gold' } }];
   const scene = { defaults, steps: (at: number) => [step('it', kind, { name: 'main', ...edits[at] })], sent: '' };
 
-  test.each(['at once', 'after recover'])('is named when it is removed %s', async (when) => {
+  test.each(['at once', 'after recover'])('is cleared when it is removed %s', async (when) => {
     const place = closeAfterwards(new Workplace({ hasProject: true, isInstant: true }));
     const empty = place.moment();
     writeVersion(place, scene, 0);
@@ -385,9 +397,7 @@ describe.each([
     editLabelByHand(place);
     if (when === 'after recover') expect(await place.run('recover', 'playbook.yaml')).toMatchObject({ code: 0 });
     writeVersion(place, scene, 2);
-    const stays = defaults === GOOGLE ? `The cloud still has "${value}"` : 'The line left the playbook';
-    const named = when === 'at once' ? stays : `"?${value}"? →`;
-    expect((await plan(place)).printed).toMatch(new RegExp(`${field}: ${named}`));
+    expect((await plan(place)).printed).toMatch(new RegExp(`${field}: "?${value}"? →`));
     writeVersion(place, scene, 1);
     await apply(place);
     expect(await place.run('drift', 'playbook.yaml', '--strict')).toMatchObject({ code: 0 });
