@@ -56,6 +56,15 @@ test.each([
   expect([code, sent, codesIn(step)]).toEqual([0, [], ['FIELD_DROPPED']]);
 });
 
+test('a field that left its step before an adoption stays, and the hint names that cause', async () => {
+  const cloud = await openWithKind('firewall', { priority: 5 });
+  declareKind(cloud, 'firewall', {});
+  await adopt(cloud, '--target it');
+  const { code, sent, step } = await apply(cloud);
+  expect([code, sent]).toEqual([2, []]);
+  expect(step.diagnostics).toMatchObject([{ code: 'EDIT_OPEN', hint: expect.stringContaining('apply or adopt') }]);
+});
+
 test('a dry run that is off guards nothing', async () => {
   const cloud = await openWithKind('repository', { cleanupPolicyDryRun: false });
   declareKind(cloud, 'repository', {});
