@@ -5,8 +5,8 @@ import { WITH_ZEROS } from '../kinds/zeros.ts';
 import type { Declared } from '../playbooks.ts';
 import type { Fields } from '../values.ts';
 import type { Exchange, Thing } from '../world/things.ts';
-import { expectRecords, followValues, judgeAppliedEdits, judgePlannedEdits } from './edits.ts';
-import { Ledger } from './ledger.ts';
+import { expectRecords, followValues, judgeAppliedEdits, judgePlannedEdits, undoesOpenEdit } from './edits.ts';
+import { type Applied, Ledger } from './ledger.ts';
 import type { Command, Confirmed } from './seen.ts';
 
 const kind = WITH_ZEROS.find(({ id }) => id === 'wall');
@@ -105,4 +105,14 @@ test.each([
   const run = { stack, argv: ['apply'], shown, document: null, things: new Map([[thing.key, thing]]) };
   expectRecords(ledger, run as unknown as Confirmed);
   expect(givers.has('priority')).toBe(staysOwn);
+});
+
+test.each([
+  ['first', true],
+  ['third', false],
+])('the SSH key %s undoes the open edit of a machine that was made with the first: %s', (key, undoes) => {
+  const { diagnostics: openEdits } = warning('EDIT_OPEN', 'ssh_public_key: The removed SSH key still works.');
+  const applied = { openEdits, biography: { request: 'create ssh-keys=ssh-ed25519 first' } } as unknown as Applied;
+  const declared = declaring({ ssh_public_key: `ssh-ed25519 ${key}` });
+  expect(undoesOpenEdit(applied, { declared, thing: wall({}) }, 'input.ssh_public_key')).toBe(undoes);
 });

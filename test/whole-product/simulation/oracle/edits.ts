@@ -176,13 +176,12 @@ function isUnseen({ kind }: Declared, input: string): boolean {
   return kind.unseen?.[0] === `input.${input}`;
 }
 
-/** Whether the step is back at the option that the cloud has kept, after an edit that stayed open. */
+/** Whether the step is back at the option or unseen input that the cloud has kept, after an edit that stayed open. */
 export function undoesOpenEdit(applied: Applied, ensured: Omit<Ensured, 'step' | 'stack'>, path: string): boolean {
-  const wasOpen = path.startsWith('options.') && applied.openEdits.some((one) => pathsIn(one).includes(path));
-  const wasCreatedWith = applied.biography.request.includes(
-    encodeURIComponent(String(valueAt(ensured.declared.step, path))),
-  );
-  return wasOpen && (wasCreatedWith || !lacksOption(ensured, path));
+  const wasOpen = applied.openEdits.some((one) => pathsIn(one).includes(path.replace(/^input\./, '')));
+  const value = String(valueAt(ensured.declared.step, path));
+  const wasCreatedWith = [value, encodeURIComponent(value)].some((form) => applied.biography.request.includes(form));
+  return wasOpen && (wasCreatedWith || (path.startsWith('options.') && !lacksOption(ensured, path)));
 }
 
 function judgeAlarms(ledger: Ledger, ensured: Omit<Ensured, 'step'>, diagnostics: readonly Diagnostic[]): void {

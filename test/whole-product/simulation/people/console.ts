@@ -135,7 +135,9 @@ function remove(meddling: Meddling): string | null {
 
 /** One request makes it, and that request carries nothing else. */
 function isPlain(kind: Kind | undefined): boolean {
-  return /Writer|Yandex/.test(kind?.loop ?? '') && !kind?.rotates && kind?.id !== 'nat';
+  // The request that creates a router's NAT, interface or peer has the whole list, and would delete the others.
+  const isOfRouter = /compute\.routers\.\w+\.ensure$/.test(kind?.action ?? '');
+  return /Writer|Yandex/.test(kind?.loop ?? '') && !kind?.rotates && !isOfRouter;
 }
 
 /** The creates of `infra` that somebody can repeat in the console, newest first. */

@@ -111,7 +111,8 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
       errors = openEditsIn(diagnosticsOf(plan.document));
       const [warning] = errors;
       if (warning === undefined) return;
-      await endOpenEdit(team, plan, warning);
+      const refusal = await endOpenEdit(team, plan, warning);
+      if (refusal !== undefined) await followHint({ ...team, ...scope, plan, error: refusal }, followed);
       continue;
     }
     const latest = plan.document?.digest ? await terminal.confirm(plan, team.calm) : plan;
@@ -145,14 +146,20 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
   );
 }
 
-/** Each of the hint's ways must end the warning at the first attempt. */
-async function endOpenEdit(team: Team, plan: Command<Plan>, warning: Diagnostic): Promise<void> {
+/**
+ * Each of the hint's ways must end the warning at the first attempt. But `adopt` refuses a resource that another stack
+ * owns too. That error has a remedy of its own, and is returned.
+ */
+async function endOpenEdit(team: Team, plan: Command<Plan>, warning: Diagnostic): Promise<Diagnostic | undefined> {
   const { terminal, calm } = team;
   terminal.oracle.ledger.tally.count('open edits that the team ended');
   // The edit may be new, or already in the log.
   if (stepsOf(plan.document).some(({ record }) => record !== null) && team.dice.chance(0.5))
     await terminal.confirm(plan, calm);
-  if (!endWithoutCommand(team, plan, warning)) for (const words of commandsIn([warning])) await obey(team, words);
+  for (const words of endWithoutCommand(team, plan, warning) ? [] : commandsIn([warning])) {
+    const refusal = errorsOf(await obey(team, words)).find(({ code }) => code === 'NOT_OURS');
+    if (refusal !== undefined) return refusal;
+  }
   const next = await terminal.plan(plan);
   const isSameEdit = ({ address, detail }: Diagnostic) => address === warning.address && detail === warning.detail;
   if (openEditsIn(diagnosticsOf(next.document)).some(isSameEdit))
@@ -161,6 +168,7 @@ async function endOpenEdit(team: Team, plan: Command<Plan>, warning: Diagnostic)
       "an open edit outlasts its hint's remedy",
       `${warning.address} ${warning.detail} Hint: ${warning.hint}`,
     );
+  return undefined;
 }
 
 /** The order of the playbooks does not matter. */
