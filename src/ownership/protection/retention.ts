@@ -375,9 +375,13 @@ class DeletionRules {
     }
   }
 
+  /** A grant ends with its account too. */
   keepContainersOfProtected(): void {
-    for (const [key, { owned }] of this.#candidates)
-      this.retention.keepFor(key, this.#protection.ofContents(owned, this.#contentsOf(owned)));
+    const { ownership, absent } = this.#deletion;
+    for (const [key, { owned }] of this.#candidates) {
+      const grants = ownership.grantsNaming(owned).filter(({ urn }) => !absent?.has(ownership.keyOf(urn)));
+      this.retention.keepFor(key, this.#protection.ofContents(owned, [...this.#contentsOf(owned), ...grants]));
+    }
   }
 
   /** Keeps a resource that another playbook of the stack declares, or whose delete would take such a resource along. */

@@ -132,7 +132,8 @@ function wayPastProtection(context: Advising, obstacle: ProtectionObstacle, kept
     }
     case 'content': {
       const way = lift(context, { ...kept, lead: 'To delete both, ' }, liftingOf(obstacle.other, obstacle.protection));
-      return after(sentence`It contains ${mention(obstacle.other.urn)}, which is protected.`, way);
+      const verb = context.ownership.hasTrait(obstacle.other, 'isGrant') ? 'Its delete would revoke' : 'It contains';
+      return after(sentence`${verb} ${mention(obstacle.other.urn)}, which is protected.`, way);
     }
     case 'lock':
       return wayPastContainer(context, kept, obstacle.other, obstacle.protection);

@@ -148,3 +148,20 @@ it("a Yandex cluster's delete step takes its database and user along", async () 
   expect(cloud.writes.filter((write) => write.includes('delete'))).toEqual(['managed-postgresql cluster delete']);
   expect(await planned(cloud)).toEqual(['none', 'none', 'none', 'none', 'none']);
 });
+
+it("a Yandex account's delete step is held by its grant with protect: true", async () => {
+  const grant = { role: 'lockbox.payloadViewer', service_account_dependency: 'account', lockbox_dependency: 'secret' };
+  const steps: Steps = {
+    secret: ['lockbox.secret', { name: 'password' }],
+    account: ['iam.service_account', { name: 'app' }],
+    grant: ['iam.grant', grant, { protect: true }],
+  };
+  const cloud = await openServices(steps);
+  const account = ['iam.service_account', {}, { action: 'yandex.iam.service_account.delete' }] as const;
+  declareServices(cloud, { ...only(steps, 'secret'), account });
+  const { held, diagnostics } = stepAt((await cloud.plan()).plan, 'account');
+  expect(held).toBe('protected');
+  expect(JSON.stringify(diagnostics)).toMatch(/Its delete would revoke yandex:iam:grant:\S+, which is protected/);
+  expectExit(await cloud.converge(), 2);
+  expect(cloud.writes.filter((write) => write.includes('delete'))).toEqual([]);
+});
