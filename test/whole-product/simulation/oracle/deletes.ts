@@ -168,7 +168,9 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
     const isNeeded = needs.includes(label) && !(other.type === 'api' && thing.type === 'billing');
     // Unprotected contents go with their container. Google still answers those of a soft-deleted one.
     const goesAlong = other.parent === thing.key && !isCertainlyProtected;
-    return claims.has(run.stack) && isNeeded && !goesAlong;
+    // A stack may have adopted a container that somebody made by hand. Without a revision, that uses nothing.
+    const isUndeployed = other.type === 'serverless.container' && valueAt(other.fields, 'deployed.image') === undefined;
+    return claims.has(run.stack) && isNeeded && !goesAlong && !isUndeployed;
   };
   const user = [...write.exchange.after.values()].find(isUser);
   if (user !== undefined)

@@ -86,7 +86,9 @@ function isUntouched({ biography: { wasTouched, writers, predecessor }, stack }:
 
 /** The step reads an output of the needed stack, and was last applied with another value than the published one. */
 function hasOutdatedOutput(applied: Applied, { declared }: Command): boolean {
-  const { reads = [], step } = declared.find((one) => declaredLabel(one) === labelOf(applied.thing)) ?? {};
+  const byLabel = declared.find((one) => declaredLabel(one) === labelOf(applied.thing));
+  // The step may have given its resource another name since.
+  const { reads = [], step } = byLabel ?? declared.find(({ address }) => address === applied.address) ?? {};
   return reads.some((path) => !isSame(valueAt(step, `input.${path}`), valueAt(applied.step, `input.${path}`)));
 }
 
