@@ -2,7 +2,7 @@
 
 import { shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { type Owned, stackName } from '../../core/log/fold.ts';
+import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import { leftoversOf } from '../../core/log/stack-rows.ts';
 import { isWithin, outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { isPartOf, localAddress, type Playbook } from '../../core/steps/step.ts';
@@ -42,6 +42,8 @@ interface Holdings {
   readonly lost: readonly Owned[];
   /** A resource that the plan leaves to another stack is neither lost nor kept. */
   readonly kept: readonly Owned[];
+  /** All of them, even those that stay for another stack or playbook. */
+  readonly claimed: readonly Owned[];
   /** The resources that the playbook's ensure steps name now. */
   readonly declared: readonly Declared[];
   /** Those that take the place of a lost one. */
@@ -71,7 +73,8 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
   const used = lazily(() => usedByRemaining(context, all, lost));
   const isListed = listedInUnprotect(context);
 
-  const recorded = new Set([...lost, ...all.filter(recordedBy([prepared.playbook], prepared.options))]);
+  const isRecorded = recordedBy([prepared.playbook], prepared.options);
+  const recorded = new Set([...lost, ...all.filter(isRecorded)]);
   const byPlaybook = Map.groupBy([...recorded], (owned) => `${owned.stack} ${playbookOf(prepared, owned).name}`);
   return [...byPlaybook.values()].flatMap((resources) => {
     const first = resources.find((owned) => lost.has(owned) && atStake.has(owned.urn));
@@ -79,7 +82,9 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
     const [stack, playbook] = [first.stack, playbookOf(prepared, first)];
     if (!playbook.isOwnSyntax || ports.isEphemeral?.(stack)) return [];
     const leftovers = leftoversOf(stackRows, stack, playbook.name);
-    const counted = resources.filter((one) => !ownership.hasTrait(one, 'isProjectWide') && !leftovers?.has(one.urn));
+    const counts = (one: Owned) => !ownership.hasTrait(one, 'isProjectWide') && !leftovers?.has(one.urn);
+    const isHere = (one: Owned) => one.stack === stack && isRecorded(one) && playbookOf(prepared, one) === playbook;
+    const counted = resources.filter(counts);
     const declared = declaredBy(context, playbook, stack, runs);
     const kept = counted.filter((owned) => !lost.has(owned) && !handedOver.has(owned.urn));
     const holdings: Holdings = {
@@ -88,6 +93,7 @@ export function findMixUps(context: Planning, undeclared: Undeclared, runs: read
       playbook,
       lost: counted.filter((owned) => lost.has(owned)),
       kept,
+      claimed: [...resources, ...all.flatMap(claimsOn).filter(isHere)].filter(counts),
       declared,
       successorsOf: successorFinder(declared),
       isUsed: (urns) => urns.some((urn) => used().has(ownership.keyOf(urn))),
@@ -142,11 +148,12 @@ function renamedSteps({ context, stack, lost, successorsOf, isUsed }: Holdings):
   });
 }
 
-function emptyLoops({ context, playbook, lost }: Holdings): readonly Sign[] {
+function emptyLoops({ context, playbook, lost, claimed }: Holdings): readonly Sign[] {
   return (playbook.emptyLoops ?? []).flatMap((loop) => {
-    const resources = lost.filter((owned) => isWithin(owned.step, loop) && !context.ownership.givesAccess(owned));
+    const isElement = (owned: Owned) => isWithin(owned.step, loop) && !context.ownership.givesAccess(owned);
+    const resources = lost.filter(isElement);
     const { size } = new Set(
-      resources.map(({ step }) => /^\[.*?\](?=[[/]|$)/.exec(step?.slice(loop.length) ?? '')?.[0]),
+      claimed.filter(isElement).map(({ step }) => /^\[.*?\](?=[[/]|$)/.exec(step?.slice(loop.length) ?? '')?.[0]),
     );
     const words = `the loop of step ${loop} had ${size} elements, and is now empty`;
     return size < 2 ? [] : { kind: 'empty_loop', words, resources };

@@ -233,6 +233,15 @@ describe('a loop becomes empty', () => {
     expect(await deletes(cloud)).toEqual(['queue-ann']);
   });
 
+  test('an element counts although its resource stays for another stack', async () => {
+    const { cloud, write } = await openApplied([A, B, LOOP]);
+    cloud.writeText('infra.yaml', 'stack: prod\nexclusive: false\n');
+    write([LOOP], { workload: { names: ['ann'] } });
+    await cloud.applied('--stack', 'dev');
+    write([A, B, LOOP], { workload: { names: [] } });
+    expect((await refusal(cloud)).detail).toContain('the loop of step queues had 2 elements');
+  });
+
   test("a module's loop counts its own elements", async () => {
     const { cloud, write } = await openApplied([A, B]);
     const inner = topic('of', '{{ workload.use }}-{{ item }}', { loop: '{{ workload.list }}' });
