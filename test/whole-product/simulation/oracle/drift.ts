@@ -1,6 +1,7 @@
 // Rule 5, judged by a report of `drift --strict`.
 import type { DriftEntry, DriftReport } from '@stateless-infra/infra';
 import type { MutableField } from '../kinds/kind.ts';
+import { NO_TIER, TIER } from '../outputs.ts';
 import { isSame, valueAt } from '../values.ts';
 import { isAccess, labelOf, type Thing, type Things } from '../world/things.ts';
 import { isUnacceptable } from './adoptions.ts';
@@ -43,6 +44,7 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     const said = openEdits.filter(({ urn }) => urn === entry.urn);
     judgeRecordedEdits(ledger, applied, thing, said);
     if (entry.why?.includes('of the stack') && hasOutdatedOutput(applied, drift)) continue;
+    if (entry.why?.includes('was published with') && hasOutdatedTier(entry.why, thing, drift)) continue;
     // A stack can adopt a resource that has failed, and a failure is drift.
     if (entry.why !== null && hasFailed(applied, thing, things)) continue;
     if (isUntouched(applied) && !hasUnownedElement(ledger, thing, things)) untouched.add(entry);
@@ -90,6 +92,12 @@ function hasOutdatedOutput(applied: Applied, { declared }: Command): boolean {
   // The step may have given its resource another name since.
   const { reads = [], step } = byLabel ?? declared.find(({ address }) => address === applied.address) ?? {};
   return reads.some((path) => !isSame(valueAt(step, `input.${path}`), valueAt(applied.step, `input.${path}`)));
+}
+
+/** Another playbook of the stack may have changed the label since the output was published. */
+function hasOutdatedTier(why: string, { fields }: Thing, { published }: Command): boolean {
+  const [name = ''] = /(?<=output )tier\w*/.exec(why) ?? [];
+  return name in published && published[name] !== (valueAt(fields, TIER) ?? NO_TIER);
 }
 
 /** An element that its stack has forgotten is an undeclared field of its perimeter. */
