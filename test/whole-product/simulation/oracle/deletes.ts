@@ -28,8 +28,19 @@ export function judgeDelete(write: Write, thing: Thing): void {
   // A router's parts are written as one list, which lacks a part that was made after the request had left.
   else if (parent?.type === 'compute.routers' && ledger.biographyOf(thing).bornAt >= (exchange.sentAt ?? exchange.at))
     ledger.tally.excuse('deletes', 'an edit just before the write');
+  else if (passesForCreated(write, thing)) ledger.tally.excuse('deletes', 'a recreated resource without a uid');
   else if (!isRollback) throw breach(write, 1, 'a resource was deleted without a step that showed it', thing);
   else judgeUndoing(write, thing);
+}
+
+/** Somebody has deleted what the run created and made it again, and its rollback can't tell the two apart. */
+function passesForCreated({ ledger, run }: Write, thing: Thing): boolean {
+  const kind = ledger.kindOf(thing);
+  if (kind === undefined || differsFromNamesakes(thing, kind) || ledger.biographyOf(thing).maker !== 'console')
+    return false;
+  let earlier = ledger.biographyOf(thing).predecessor;
+  while (earlier?.maker === 'console') earlier = earlier.predecessor;
+  return earlier?.origin?.command === run;
 }
 
 type Undoing = Pick<Write, 'ledger' | 'exchange'> & { readonly run: Command };
